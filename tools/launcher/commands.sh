@@ -478,11 +478,13 @@ Commands:
                 signals.
   timeline    Lists the steps, waits and compensations of a call with their
                 times.
+  query       Shows the values that a workflow has published, without waking it.
   retry       Runs failed or cancelled calls again. Finished steps do not
                 repeat.
   cancel      Cancels calls and their steps. One that runs may still succeed.
   delete      Deletes calls that have ended. Their ids can then run again.
   signal      Gives a value to a call that awaits it, now or later.
+  ask         Sends a message to a workflow, and prints the JSON of its reply.
   reschedule  Gives a call that has not started another time.
   pause       Starts no more calls on any worker, until they are resumed.
   resume      Ends a pause, or all pauses.

@@ -86,6 +86,7 @@ const scenarios = {
     await press("Delete");
     await link("refund/12").click();
     await page.getByRole("row", { name: /approved signal waiting/ }).getByRole("img").waitFor();
+    await page.getByRole("cell", { name: "1011", exact: true }).waitFor();
     await inspect(page, "durable-timeline");
     await page.getByLabel("Value of approved").fill("true");
     await page.setViewportSize({ width: 375, height: 800 });

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param due when it, or its next attempt, may start
 /// @param ended when it got its outcome
 /// @param node the worker that runs it, or ran it last
-/// @param parent the id of the call whose step it is
+/// @param parent the id of the call whose step or compensation it is
 /// @param limit the name of its limit
 /// @param key its key under that limit
 public record CallStatus(

@@ -97,6 +97,37 @@ public interface Durable extends Submitter {
     /// @return the operator's view
     DurableOperator operator();
 
+    /// Reads a value of [#publish] from the store, without waking its workflow.
+    ///
+    /// @param <T> the type of the value
+    /// @param id the workflow, which may have ended
+    /// @param name that of the value
+    /// @param type what its JSON is read as
+    /// @return empty if it is not published yet
+    /// @throws DurableException if there is no such call
+    default <T> Optional<T> query(String id, String name, Class<T> type) {
+        throw new UnsupportedOperationException("query");
+    }
+
+    /// Sends a message as [#send] does, and waits for its [reply][Message#reply]. Asking again with the same key sends
+    /// nothing, and gets the same reply. It does not join the application's transaction.
+    ///
+    /// @param <R> the type of the reply
+    /// @param id the workflow
+    /// @param topic what the workflow waits for in [#nextMessage]
+    /// @param key tells it from the other messages of the topic
+    /// @param value stored as JSON of at most 1 MB
+    /// @param type what the reply's JSON is read as
+    /// @param timeout how long to wait at most
+    /// @return empty if no reply came in time; the message stays sent
+    /// @throws DurableException with [Message#REFUSED] for a refusal; with another code if the message was not
+    ///     accepted, or no reply can come any more
+    /// @throws InterruptedException if interrupted while waiting
+    default <R> Optional<R> ask(String id, String topic, String key, Object value, Class<R> type, Duration timeout)
+            throws InterruptedException {
+        throw new UnsupportedOperationException("ask");
+    }
+
     // ---- inside a durable call
 
     /// Runs a step of the current call as soon as possible.
@@ -156,6 +187,62 @@ public interface Durable extends Submitter {
         throw new UnsupportedOperationException("receive");
     }
 
+    /// Like [#receive], for a message that can be answered. One that is not of the type is refused with a warning, and
+    /// the wait goes on.
+    ///
+    /// @param <T> the type of the value
+    /// @param name the name of this wait, used once in a run
+    /// @param topic that of the messages
+    /// @param type what the message's JSON is read as
+    /// @param timeout how long to wait at most, from the first run that came here
+    /// @return empty if none came in time
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    default <T> Optional<Message<T>> nextMessage(String name, String topic, Class<T> type, Duration timeout)
+            throws InterruptedException {
+        throw new UnsupportedOperationException("nextMessage");
+    }
+
+    /// Takes no more messages, unless one of any topic is unread. Afterwards [#send] returns false, and [#sendOrStart]
+    /// keeps its message for the next call of this id. So a workflow that ends after this loses none.
+    ///
+    /// @return false if there is an unread message; receive it, and try again
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    default boolean closeInbox() throws InterruptedException {
+        throw new UnsupportedOperationException("closeInbox");
+    }
+
+    /// Shows a value to [#query], and to all who may describe the current call. It replaces the last one of its name.
+    ///
+    /// @param name 1 to 256 characters
+    /// @param value stored as JSON of at most 1 MB
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    default void publish(String name, Object value) throws InterruptedException {
+        throw new UnsupportedOperationException("publish");
+    }
+
+    /// Marks changed code, so that it does not apply to the past. Every run gets the same answers. In a loop, each
+    /// turn has its own.
+    ///
+    /// @param name that of the change, 1 to 256 characters
+    /// @return false if the workflow has passed this place with code that lacked the marker
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    default boolean patched(String name) throws InterruptedException {
+        throw new UnsupportedOperationException("patched");
+    }
+
+    /// Begins the current workflow again with an empty history, once its steps have ended. It keeps its id, its
+    /// key, its published values and its unread messages and signals, and `join` gets the result of the last call.
+    /// Its steps, waits and compensations are deleted.
+    ///
+    /// @param <R> the type of the result
+    /// @param next a call of the same function or of an overload, with the state as arguments, and with its own
+    ///     options
+    /// @return never: an `Error` unwinds the function
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    default <R> R continueAsNew(Call<R> next) throws InterruptedException {
+        throw new UnsupportedOperationException("continueAsNew");
+    }
+
     /// Waits for the first of several events without taking a slot. Every run gets the same answer. It takes no
     /// value: [#await], [#receive] or `join` return that at once.
     ///
@@ -181,7 +268,16 @@ public interface Durable extends Submitter {
         throw new UnsupportedOperationException("compensate");
     }
 
+    /// Keeps a compensation of the current call from running, because its work is final now.
+    ///
+    /// @param name that of [#compensate]
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    default void withdrawCompensation(String name) throws InterruptedException {
+        throw new UnsupportedOperationException("withdrawCompensation");
+    }
+
     /// Lets `cancel` return false for the current call from now on, because what follows cannot be undone.
+    /// Until it ends, that also holds for the calls above it.
     ///
     /// @throws InterruptedException if it is cancelled already; let it escape
     default void refuseCancel() throws InterruptedException {

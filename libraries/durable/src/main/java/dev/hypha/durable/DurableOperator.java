@@ -69,12 +69,13 @@ public interface DurableOperator {
     /// @param now the database's time
     record Timeline(List<Activity> activities, Instant now) {}
 
-    /// A step, a wait or a compensation.
+    /// An entry of the history. A message has the name `TOPIC/KEY`.
     ///
-    /// @param kind `step`, `sleep`, `signal`, `first` or `compensation`
+    /// @param kind `step`, `sleep`, `signal`, `first`, `compensation`, `message`, `marker` or `cancel`
     /// @param name the name that its parent gave it
     /// @param state a [CallState] in lower case; for a wait also `received` or `over`; for a compensation that is
-    ///     no call, `registered` or `unneeded`
+    ///     no call, `registered`, `withdrawn` or `unneeded`; for a message `unread`, `read`, `replied`, `refused`
+    ///     or `deferred`; else `recorded`
     /// @param began empty if it has not begun, or that is unknown
     /// @param ended empty if it has not ended, or that is unknown
     /// @param id that of its call
@@ -187,6 +188,28 @@ public interface DurableOperator {
     /// @return whether this is the value of its key
     default boolean send(String id, String topic, String key, String json) {
         throw new UnsupportedOperationException("send");
+    }
+
+    /// Sends a message whose value is JSON, and waits for the reply: see [Durable#ask].
+    ///
+    /// @param id the call
+    /// @param topic what the call receives
+    /// @param key tells it from the other messages of the topic
+    /// @param json one value other than `null`
+    /// @param timeout how long to wait at most
+    /// @return the JSON of the reply; empty if none came in time
+    /// @throws InterruptedException if interrupted while waiting
+    default Optional<String> ask(String id, String topic, String key, String json, Duration timeout)
+            throws InterruptedException {
+        throw new UnsupportedOperationException("ask");
+    }
+
+    /// Reads the values of [Durable#publish], without waking their workflow.
+    ///
+    /// @param id the call
+    /// @return their JSON by their names, in order
+    default Map<String, String> published(String id) {
+        throw new UnsupportedOperationException("published");
     }
 
     /// Deletes a call that has ended, with its steps. Its id is free afterwards.

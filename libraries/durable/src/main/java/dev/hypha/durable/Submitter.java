@@ -48,10 +48,38 @@ public interface Submitter {
     /// @param key tells it from the other messages of the topic, such as a payment's number; it makes sending again
     ///     safe
     /// @param value stored as JSON of at most 1 MB
-    /// @return false if the key has another value, or the call has succeeded or was cancelled
+    /// @return false if the key has another value; or if the call has not read it, and has succeeded, was
+    ///     cancelled or has closed its inbox
     /// @throws DurableException if there is no such call, or the store is unavailable
     default boolean send(String id, String topic, String key, Object value) {
         throw new UnsupportedOperationException("send");
+    }
+
+    /// Sends a message, and starts its workflow at once if none runs.
+    ///
+    /// @param id as for [#submit(String, Call, Start)]
+    /// @param topic as for [#send]
+    /// @param key as for [#send]; a key that the last call of the id has read starts nothing
+    /// @param value as for [#send]
+    /// @param call what to start; one that runs may have other arguments
+    /// @return false if the key has another value
+    default boolean sendOrStart(String id, String topic, String key, Object value, Call<?> call) {
+        return sendOrStart(id, topic, key, value, call, Start.NOW);
+    }
+
+    /// Sends a message, and in the same commit submits a call if the id is unknown, or its call has succeeded or was
+    /// cancelled. That one then has the id `hypha:ended/NUMBER/ID`. A dead letter keeps the message for its retry.
+    ///
+    /// @param id as for [#submit(String, Call, Start)]
+    /// @param topic as for [#send]
+    /// @param key as for [#send]; a key that the last call of the id has read starts nothing
+    /// @param value as for [#send]
+    /// @param call what to start; one that runs may have other arguments
+    /// @param start when it may start
+    /// @return false if the key has another value
+    /// @throws DurableException if the id belongs to another function, or the store is unavailable
+    default boolean sendOrStart(String id, String topic, String key, Object value, Call<?> call, Start start) {
+        throw new UnsupportedOperationException("sendOrStart");
     }
 
     /// Gives a call that has never started another time, also if it was cancelled.

@@ -75,4 +75,25 @@ class AlwaysParkedTest {
             waitingBytes = 0;
         }
     }
+
+    @Nested
+    class Messages extends MessagesTest {
+        Messages() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class ChangedCode extends ChangedCodeTest {
+        ChangedCode() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class Sagas extends SagasTest {
+        Sagas() {
+            waitingBytes = 0;
+        }
+    }
 }

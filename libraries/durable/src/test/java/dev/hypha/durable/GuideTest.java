@@ -152,8 +152,11 @@ class GuideTest {
 
     @Test
     void theGuideShowsOnlyThese() throws IOException {
-        String source = Files.readString(Path.of("src/test/java/dev/hypha/durable/GuideTest.java"))
-                .replaceAll("\\s", "");
+        StringBuilder files = new StringBuilder();
+        for (String name : List.of("GuideTest", "Bank", "MessagesTest", "ChangedCodeTest")) {
+            files.append(Files.readString(Path.of("src/test/java/dev/hypha/durable", name + ".java")));
+        }
+        String source = files.toString().replaceAll("\\s", "");
         List<String> examples = Pattern.compile("(?s)```java\n(.*?)```")
                 .matcher(Files.readString(Checkout.file("docs/durable.md"))
                         + Files.readString(Checkout.file("docs/workflows.md")))

@@ -13,6 +13,7 @@ import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
@@ -21,9 +22,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Workers of the third release and of today share one store, and are upgraded one by one.
+/// Workers of earlier releases and of today share one store, and are upgraded one by one.
 @Tag("process")
 @Timeout(300)
 class MixedWorkersTest extends WithWorkers {
@@ -66,8 +68,8 @@ class MixedWorkersTest extends WithWorkers {
         }
     }
 
-    private ChildJvm startReleased() throws IOException {
-        Path jars = Checkout.file("testing/compatibility/released/bdb0278");
+    private ChildJvm startReleased(String release) throws IOException {
+        Path jars = Checkout.file("testing/compatibility/released/" + release);
         Stream<Path> released = Stream.of(
                         "annotations",
                         "runtime-api",
@@ -93,7 +95,7 @@ class MixedWorkersTest extends WithWorkers {
                                 .toArray(String[]::new))
                 .classPath(Stream.concat(released, others).toList())
                 .start();
-        assertHas(worker.await("runs "), "bdb0278");
+        assertHas(worker.await("runs "), release);
         return worker;
     }
 
@@ -103,12 +105,12 @@ class MixedWorkersTest extends WithWorkers {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void waitingParentsFinish(boolean onPostgres) throws Exception {
+    @CsvSource({"bdb0278, false", "bdb0278, true", "c18b575, true"})
+    void waitingParentsFinish(String release, boolean onPostgres) throws Exception {
         database = onPostgres ? TestDatabase.postgres() : database;
         scripts.define("order", Released::order);
         waitingBytes = 0;
-        try (ChildJvm first = startReleased()) {
+        try (ChildJvm first = startReleased(release)) {
             start(0, _ -> {});
             IntStream.range(0, 20).forEach(i -> durable.submit("o" + i, ScriptsCalls.repeatable("order")));
             signalAll("a");
@@ -116,7 +118,7 @@ class MixedWorkersTest extends WithWorkers {
         }
         start();
         Await.until(() -> database.count("$queue WHERE state = 'ready' AND waiting LIKE '%signal ''b''%'") == 20);
-        try (ChildJvm second = startReleased()) {
+        try (ChildJvm second = startReleased(release)) {
             Await.until(() -> durable.operator().counts().workers().equals(List.of("local", "local (2)")));
             // Signals whose notices that release has deleted.
             database.sql("UPDATE $waits SET value = '\"b\"' WHERE kind = 'signal' AND name = 'b'");
@@ -128,5 +130,34 @@ class MixedWorkersTest extends WithWorkers {
         }
         assertEquals(0, scripts.starts("charge"));
         assertEquals(100, database.count("$outcomes"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bdb0278", "c18b575"})
+    void aMarkerFindsItsPlaceInAHistoryThatBothHaveWritten(String release) throws Exception {
+        start();
+        submitParent("order", Released::order);
+        awaitReason("order", "the signal 'a'");
+        runtime.close();
+        try (ChildJvm released = startReleased(release)) {
+            start(0, _ -> {});
+            durable.signal("order", "a", "a");
+            database.sql("UPDATE $queue SET due = 0"); // by itself, the third release wakes no parked parent
+            awaitReason("order", "the signal 'b'");
+            released.terminateAndWait();
+        }
+        scripts.define("order", () -> {
+            Durable own = Durable.current();
+            own.step("charge", ScriptsCalls.repeatable("charge")).join();
+            List<Boolean> answers = new ArrayList<>();
+            for (String name : List.of("a", "b")) {
+                answers.add(own.patched("fee"));
+                own.step(name, ScriptsCalls.repeatable(signal(name))).join();
+            }
+            return answers + " " + own.patched("fee");
+        });
+        start();
+        durable.signal("order", "b", "b");
+        assertEquals("[false, false] true", join("order"));
     }
 }

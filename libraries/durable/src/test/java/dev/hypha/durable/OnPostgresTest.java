@@ -115,4 +115,36 @@ class OnPostgresTest {
             return TestDatabase.postgres();
         }
     }
+
+    @Nested
+    class Messages extends MessagesTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class ChangedCode extends ChangedCodeTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class Sagas extends SagasTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class KeyedState extends KeyedStateTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
 }

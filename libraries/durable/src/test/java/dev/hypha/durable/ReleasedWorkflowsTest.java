@@ -193,7 +193,8 @@ class ReleasedWorkflowsTest extends WithWorkers {
     @MethodSource("fixtures")
     void eachWorkflowGoesOnAsStored(Path fixture) throws Exception {
         restore(fixture);
-        assertTrue(database.sql("SELECT kind FROM $waits").containsAll(List.of("failure", "blocked", "stopping")));
+        assertTrue(database.sql("SELECT replace(kind, 'undoing', 'stopping') FROM $waits")
+                .containsAll(List.of("failure", "blocked", "stopping")));
         setClock(BEGIN.plus(ofDays(50)));
         define();
         var _ = hold("slow");

@@ -55,8 +55,13 @@ public record TestDatabase(DataSource source, Map<String, String> keys) {
 
     /// Runs a statement in which `$calls` stands for `hypha_durable_calls`, and returns the first column.
     public List<String> sql(String text) throws SQLException {
-        try (Connection connection = source.getConnection();
-                Statement statement = connection.createStatement()) {
+        try (Connection connection = source.getConnection()) {
+            return sql(connection, text);
+        }
+    }
+
+    public static List<String> sql(Connection connection, String text) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
             List<String> column = new ArrayList<>();
             if (statement.execute(text.replaceAll("\\$(?=[a-z])", "hypha_durable_"))) {
                 try (ResultSet rows = statement.getResultSet()) {

@@ -51,11 +51,10 @@ class UndoTest extends WithWorkers {
                 List.of(
                         "step charge succeeded",
                         "signal packed cancelled",
+                        "cancel  recorded",
                         "compensation refund succeeded",
                         "compensation release succeeded"),
-                durable.operator().timeline("sale").activities().stream()
-                        .map(it -> it.kind() + " " + it.name() + " " + it.state())
-                        .toList());
+                timeline("sale"));
         assertHas(assertRefused("HYP-DUR-022", () -> durable.operator().retry("sale")), "'refund', 'release'");
     }
 

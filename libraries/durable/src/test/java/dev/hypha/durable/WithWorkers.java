@@ -77,8 +77,9 @@ abstract class WithWorkers {
     }
 
     void start(int concurrency, Consumer<LocalRuntimeBuilder> more) {
-        LocalRuntimeBuilder builder =
-                LocalRuntime.builder().functions(new ScriptsCatalogue()).bind(Scripts.class, scripts);
+        LocalRuntimeBuilder builder = LocalRuntime.builder()
+                .functions(new ScriptsCatalogue(), new BankCatalogue())
+                .bind(Scripts.class, scripts);
         more.accept(builder);
         runtime = builder.start();
         started.add(runtime);
@@ -195,6 +196,12 @@ abstract class WithWorkers {
 
     DurableOperator.Details describe(String id) {
         return durable.operator().describe(id).orElseThrow();
+    }
+
+    List<String> timeline(String id) {
+        return durable.operator().timeline(id).activities().stream()
+                .map(it -> it.kind() + " " + it.name() + " " + it.state())
+                .toList();
     }
 
     CallStatus awaitState(String id, CallState state) {

@@ -21,6 +21,7 @@ final class Refunds {
     static long refund(int order) throws InterruptedException {
         Durable durable = Durable.current();
         long cents = durable.step("price", RefundsCalls.price(order)).join();
+        durable.publish("cents", cents);
         return durable.await("approved", Boolean.class, Duration.ofDays(2)).orElse(false) ? cents : 0;
     }
 

@@ -75,11 +75,11 @@ abstract class DurableCommand extends ClusterCommand {
     }
 
     @Override
-    protected final int run(ClusterRuntime runtime) {
+    protected final int run(ClusterRuntime runtime) throws InterruptedException {
         return run(Durable.of(runtime).operator());
     }
 
-    abstract int run(DurableOperator operator);
+    abstract int run(DurableOperator operator) throws InterruptedException;
 
     /// Prints a result as JSON if that was asked for, and otherwise for people.
     final void print(Object json, Runnable forPeople) {

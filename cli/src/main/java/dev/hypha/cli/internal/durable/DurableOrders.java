@@ -1,8 +1,6 @@
 package dev.hypha.cli.internal.durable;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.cli.internal.support.DisplayText;
-import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.durable.CallQuery;
 import dev.hypha.durable.CallState;
@@ -171,8 +169,7 @@ final class DurableOrders {
 
         @Override
         int run(DurableOperator operator) {
-            JsonNode typed = isText ? RecordJson.of(value) : RecordJson.typed(value);
-            String json = typed.isTextual() ? typed.toString() : value;
+            String json = WorkflowCommands.jsonOf(value, isText);
             boolean counts =
                     key.isPresent() ? operator.send(id, name, key.get(), json) : operator.signal(id, name, json);
             say(

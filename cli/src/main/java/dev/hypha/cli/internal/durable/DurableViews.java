@@ -167,7 +167,9 @@ final class DurableViews {
             add.accept("function", call.function());
             add.accept("state", DisplayText.lower(call.state()));
             add.accept("reason", call.reason());
-            add.accept("step of", call.parent().orElse(""));
+            add.accept(
+                    call.id().startsWith("hypha:compensation/") ? "undoes" : "step of",
+                    call.parent().orElse(""));
             add.accept("attempt", "" + call.attempt());
             add.accept("lost workers", details.crashes() == 0 ? "" : "" + details.crashes());
             add.accept("node", call.node().orElse(""));

@@ -8,7 +8,9 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.cli.LiveCluster;
 import dev.hypha.cli.LiveCluster.Said;
 import dev.hypha.durable.Durable;
+import dev.hypha.durable.Message;
 import dev.hypha.durable.Submitted;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +38,30 @@ class DurableCommandTest {
         if (IS_BROKEN.get()) {
             throw new IllegalStateException("order " + order + " is \u001b[2J wrong");
         }
+    }
+
+    @DistributedFunction(idempotent = true)
+    static void till() throws InterruptedException {
+        Durable durable = Durable.current();
+        Message<BigDecimal> paid = durable.nextMessage("first", "pay", BigDecimal.class, Duration.ofDays(1))
+                .orElseThrow();
+        durable.publish("sum", paid.value());
+        paid.reply("thanks");
+    }
+
+    private static void assertAskedAndQueried(LiveCluster cluster, Durable durable) throws Exception {
+        durable.submit("till", DurableCommandTestCalls.till());
+        assertSaid(1, cluster.as("viewer", "durable", "query", "till", "sum"), "has not published 'sum'");
+        assertSaid(1, cluster.as("viewer", "durable", "ask", "till", "pay", "1", "--message-key=a"), "HYP-AUTH-001");
+        assertSaid(1, cluster.as("admin", "durable", "ask", "till", "pay", "much", "--message-key=a"), "HYP-DUR-030");
+        assertSaid(
+                1,
+                cluster.as("admin", "durable", "ask", "till", "tip", "1", "--message-key=a", "--reply-timeout=1ms"),
+                "ask again");
+        assertSaid(0, cluster.as("admin", "durable", "ask", "till", "pay", "12.50", "--message-key=b"), "\"thanks\"");
+        assertSaid(0, cluster.as("viewer", "durable", "query", "till", "sum"), "12.50");
+        assertSaid(0, cluster.as("viewer", "durable", "query", "till", "-o", "json"), "\"sum\" : 12.50");
+        assertSaid(0, cluster.as("viewer", "durable", "timeline", "till"), "tip/a", "unread", "refused", "replied");
     }
 
     private static void assertSaid(int code, Said said, String... parts) {
@@ -94,6 +120,7 @@ class DurableCommandTest {
             assertSaid(1, cluster.as("admin", "durable", "signal", first.id(), "answer", "late"), "not sent");
             assertSaid(0, cluster.as("viewer", "durable", "timeline", first.id()), "check", "answer");
             assertSaid(0, cluster.run("durable", "schema"), "CREATE TABLE");
+            assertAskedAndQueried(cluster, durable);
             assertSaid(1, cluster.as("admin", "durable", "delete", "order/3", "order/2"), "deleted order/2", "order/3");
 
             assertSaid(

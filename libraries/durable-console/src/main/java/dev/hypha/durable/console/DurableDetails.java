@@ -4,10 +4,13 @@ import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.DurableOperator;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// [DurableOperator.Details] under other names, because the records of all routes share one namespace in the OpenAPI
 /// file.
+///
+/// @param published the JSON of each published value
 record DurableDetails(
         CallStatus status,
         String options,
@@ -17,7 +20,8 @@ record DurableDetails(
         int crashes,
         List<DurableStep> steps,
         long stepCount,
-        List<DurableWait> waits) {
+        List<DurableWait> waits,
+        Map<String, String> published) {
 
     record DurableFailure(String code, String message, String stackTrace) {}
 
@@ -25,7 +29,7 @@ record DurableDetails(
 
     record DurableWait(String name, boolean signal, Optional<Instant> until, boolean received, boolean over) {}
 
-    static DurableDetails of(DurableOperator.Details call) {
+    static DurableDetails of(DurableOperator.Details call, Map<String, String> published) {
         return new DurableDetails(
                 call.status(),
                 call.options(),
@@ -39,6 +43,7 @@ record DurableDetails(
                 call.stepCount(),
                 call.waits().stream()
                         .map(it -> new DurableWait(it.name(), it.signal(), it.until(), it.received(), it.over()))
-                        .toList());
+                        .toList(),
+                published);
     }
 }

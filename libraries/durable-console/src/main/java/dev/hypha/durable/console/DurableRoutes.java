@@ -84,7 +84,8 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
                         .query(ID)
                         .answers(
                                 DurableDetails.class,
-                                translated(request -> DurableDetails.of(details(request, request.get(ID))))),
+                                translated(request ->
+                                        DurableDetails.of(details(request, request.get(ID)), published(request)))),
                 Route.get("/durable/timeline", "Lists the steps, waits and compensations of a call with their times.")
                         .query(ID)
                         .answers(
@@ -162,6 +163,17 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
                 .describe(id)
                 .orElseThrow(() -> ApiException.Kind.NOT_FOUND.because(
                         "there is no durable call '" + id + "'; GET /durable/calls lists them"));
+    }
+
+    private Map<String, String> published(ApiRequest request) {
+        try {
+            return as(request).published(request.get(ID));
+        } catch (DurableException e) {
+            if (e.kind() != DurableException.Kind.INVALID) {
+                throw e;
+            }
+            return Map.of(); // all workers are of a release that publishes nothing
+        }
     }
 
     /// Checks the user's rights for the function of a call, and returns its id.

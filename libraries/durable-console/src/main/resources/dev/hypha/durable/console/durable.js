@@ -1,7 +1,7 @@
 import { html, useApi, post, go, withQuery, count, date, duration, short, Action, Badge, Empty, Facts, Form, Loaded, Table } from "hypha";
 
 const STATES = ["delayed", "queued", "running", "waiting", "succeeded", "failed", "cancelled"];
-const TONES = { succeeded: "good", running: "good", failed: "bad", queued: "warn", received: "good" };
+const TONES = { succeeded: "good", running: "good", failed: "bad", queued: "warn", received: "good", unread: "warn", refused: "warn" };
 
 const State = ({ of }) => html`<${Badge} state=${of} tone=${TONES[of] ?? "plain"} />`;
 const Link = ({ id, children }) => html`<a href="#/${withQuery("durable", { id })}">${children ?? id}</a>`;
@@ -70,12 +70,12 @@ function Call({ id }) {
   const details = useApi("durable/call", { id });
   return html`
     <h1>${id} ${details.data && html`<${State} of=${details.data.status.state} />`}</h1>
-    <${Loaded} from=${details}>${({ status, options, callers, traceId, failure, crashes, steps, stepCount, waits }) => html`
+    <${Loaded} from=${details}>${({ status, options, callers, traceId, failure, crashes, steps, stepCount, waits, published }) => html`
       <section>
         ${status.reason && status.reason !== `${failure?.code} ${failure?.message}` && html`<p class="lead">${status.reason}</p>`}
         <${Facts} of=${{
           Function: status.function,
-          "Step of": status.parent && html`<${Link} id=${status.parent} />`,
+          [id.startsWith("hypha:compensation/") ? "Undoes" : "Step of"]: status.parent && html`<${Link} id=${status.parent} />`,
           Attempt: status.attempt,
           "Lost workers": crashes || null,
           Node: status.node,
@@ -93,6 +93,11 @@ function Call({ id }) {
         <h2>${status.state === "failed" ? "Failure" : "Last failure"}</h2>
         <p>${failure.code} ${failure.message}</p>
         ${failure.stackTrace && html`<pre tabindex="0">${failure.stackTrace}</pre>`}
+      </section>`}
+      ${Object.keys(published).length > 0 && html`<section>
+        <h2>Published values</h2>
+        <${Table} label="Published values" rows=${Object.entries(published)} id=${([name]) => name} columns=${["Name", "Value"]}
+          cells=${([name, json]) => [name, html`<code>${json}</code>`]} />
       </section>`}
       <${Timeline} id=${id} status=${status} />
       ${steps.length > 0 && html`<section>

@@ -146,6 +146,7 @@ record CallWait(Requester requester, long seq, String id) {
                     until = deadline.expires();
                 }
                 parent.journal().storeForAttempt();
+                parent.published().store();
                 parent.await(reason(), Wake.of(until, List.of(), List.of(), List.of(seq)), seen);
             }
         }

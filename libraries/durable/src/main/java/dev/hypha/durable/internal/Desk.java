@@ -15,12 +15,12 @@ import dev.hypha.durable.internal.store.CallRow;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.Inbox;
 import dev.hypha.durable.internal.store.Queries;
+import dev.hypha.durable.internal.store.Replies;
 import dev.hypha.durable.internal.store.Submissions;
 import dev.hypha.durable.internal.store.Transaction;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.UnitNames;
 import dev.hypha.spi.internal.NodeLog;
-import java.util.Optional;
 import org.slf4j.Logger;
 
 /// Carries out requests on a node that has the store. It checks all input, which may come from a client, asks the
@@ -36,11 +36,15 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
         transaction.afterCommit().accept(service::wakeAll);
     }
 
-    Submissions.Stored submit(NewCall call) {
+    private void checkNew(NewCall call) {
         var _ = Names.newId(call.id());
         var _ = new NodeId(call.origin().node());
         call.lane().ifPresent(lane -> Names.lane(Names.limitOf(lane), Names.keyOf(lane)));
         check(call.call());
+    }
+
+    Submissions.Stored submit(NewCall call) {
+        checkNew(call);
         Submissions.Stored stored = store().submissions().submit(call.onBehalfOf(rights.uris()));
         // Also for a known id, which it is after a lost answer.
         transaction.afterCommit().accept(() -> service.wakeFor(call));
@@ -121,14 +125,44 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
         wakeAll();
     }
 
-    /// @param key that of a message
-    boolean signal(String id, String name, Optional<String> key, String json) {
+    boolean signal(String id, String name, String json) {
         String value = Signals.checked(json, Names.text("the name of a signal", name));
+        return sent(store().inbox().signal(receiver(id), name, value));
+    }
+
+    boolean send(String id, Inbox.Sent message) {
+        Inbox.Sent checked = checked(message);
+        return sent(store().inbox().send(receiver(id), checked));
+    }
+
+    boolean ask(String id, Inbox.Sent message) {
+        return sent(store().replies().ask(receiver(id), checked(message)));
+    }
+
+    boolean sendOrStart(NewCall call, Inbox.Sent message) {
+        checkNew(call);
+        return sent(store().successors().sendOrStart(call.onBehalfOf(rights.uris()), checked(message)));
+    }
+
+    Replies.Reply reply(String id, String topic, String key) {
+        var _ = receiver(id);
+        return store().replies().read(id, Names.text("a topic", topic), Names.text("the key of a message", key));
+    }
+
+    private static Inbox.Sent checked(Inbox.Sent message) {
+        return new Inbox.Sent(
+                Names.text("a topic", message.topic()),
+                Names.text("the key of a message", message.key()),
+                Signals.checked(message.json(), message.topic()));
+    }
+
+    private Inbox.Receiver receiver(String id) {
         Inbox.Receiver receiver = store().inbox().receiver(storable(id));
         rights.require(Permission.CALL, receiver.function());
-        boolean counts = key.isPresent()
-                ? store().inbox().send(receiver, name, Names.text("the key of a message", key.get()), value)
-                : store().inbox().signal(receiver, name, value);
+        return receiver;
+    }
+
+    private boolean sent(boolean counts) {
         wakeAll();
         return counts;
     }

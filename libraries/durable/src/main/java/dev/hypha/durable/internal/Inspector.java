@@ -18,7 +18,6 @@ import dev.hypha.durable.internal.data.StoredFailure;
 import dev.hypha.durable.internal.store.CallRow;
 import dev.hypha.durable.internal.store.Claims;
 import dev.hypha.durable.internal.store.Queries;
-import dev.hypha.durable.internal.store.Timelines;
 import dev.hypha.placement.Placer;
 import dev.hypha.security.Access;
 import dev.hypha.security.Permission;
@@ -27,13 +26,12 @@ import dev.hypha.spi.TraceContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers one request of an operator, and says why calls wait.
 final class Inspector {
+    private static final String UNTIL_UNDONE = " until its compensations have run";
+
     private final Desk desk;
     private final Queries queries;
 
@@ -79,7 +79,7 @@ final class Inspector {
             callers = List.of("damaged");
         }
         return new DurableOperator.Details(
-                statusOf(row),
+                statusOf(row, fullReason(row)),
                 new EncodedCall(row.kind(), row.options(), CheckedBytes.MISSING).describeOptions(),
                 callers,
                 Origin.readTrace(row.trace()).map(TraceContext::traceId),
@@ -94,37 +94,32 @@ final class Inspector {
     }
 
     DurableOperator.Timeline timeline(String id) {
-        CallRow row = visible(id);
-        Timelines stored = desk.store().timelines();
-        List<DurableOperator.Activity> all = new ArrayList<>();
-        queries.steps(row.seq()).stream()
-                .filter(this::maySee)
-                .forEach(step -> all.add(activityOf("step", Names.stepName(step.id()), step)));
-        all.addAll(stored.waits(row.seq()));
-        for (String name : stored.compensations(row.seq())) {
-            all.add(queries.row(Names.compensationId(row.seq(), name))
-                    .filter(this::maySee)
-                    .map(call -> activityOf("compensation", name, call))
-                    .orElseGet(() -> new DurableOperator.Activity(
-                            "compensation",
-                            name,
-                            row.state() == CallState.SUCCEEDED ? "unneeded" : "registered",
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty())));
-        }
-        all.sort(Comparator.comparing(each -> each.began().orElse(Instant.MAX)));
-        return new DurableOperator.Timeline(all, stored.now());
+        return new TimelineView(desk.store(), visible(id), this::maySee).read();
     }
 
-    private static DurableOperator.Activity activityOf(String kind, String name, CallRow call) {
-        return new DurableOperator.Activity(
-                kind,
-                name,
-                call.state().name().toLowerCase(Locale.ROOT),
-                Optional.of(Instant.ofEpochMilli(call.submitted())),
-                call.ended().stream().mapToObj(Instant::ofEpochMilli).findFirst(),
-                Optional.of(call.id()));
+    Map<String, String> published(String id, Optional<String> name) {
+        return desk.store()
+                .publishedValues()
+                .of(visible(id).seq(), name.map(it -> Names.text("the name of a published value", it)));
+    }
+
+    /// The reason of one call, with what would cost a list further queries.
+    private String fullReason(CallRow row) {
+        List<String> sentences = new ArrayList<>(List.of(reason(row)));
+        if (row.state().hasEnded()) {
+            long unread = desk.store().inbox().unreadCount(row.seq());
+            if (unread > 0) {
+                sentences.add("It has not read " + unread + " of its messages; see 'hypha durable timeline'");
+            }
+            if (row.state() != CallState.SUCCEEDED
+                    && !desk.store().timelines().compensations(row.seq()).isEmpty()) {
+                sentences.add(
+                        desk.store().undoing().unfinishedBelow(row.seq()).isEmpty()
+                                ? "Its compensations have ended"
+                                : "Its compensations have not ended");
+            }
+        }
+        return sentences.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(". "));
     }
 
     private static DurableOperator.Problem problemOf(Failure failure) {
@@ -186,17 +181,22 @@ final class Inspector {
     }
 
     private CallStatus statusOf(CallRow row) {
+        return statusOf(row, reason(row));
+    }
+
+    private CallStatus statusOf(CallRow row, String reason) {
+        OptionalLong undone = Names.compensatedBy(row.id());
         return new CallStatus(
                 row.id(),
                 row.kind().function(),
                 row.state(),
-                reason(row),
+                reason,
                 row.attempt(),
                 Instant.ofEpochMilli(row.submitted()),
                 Instant.ofEpochMilli(row.due()),
                 row.ended().stream().mapToObj(Instant::ofEpochMilli).findFirst(),
                 row.node(),
-                row.parent(),
+                undone.isPresent() ? queries.numbered(undone.getAsLong()).map(CallRow::id) : row.parent(),
                 row.lane().map(Names::limitOf),
                 row.lane().map(Names::keyOf));
     }
@@ -209,7 +209,10 @@ final class Inspector {
             case FAILED, CANCELLED ->
                 failure(row)
                         + (row.place().equals("dead")
-                                ? ". It holds " + key(row) + " until it is retried, cancelled or deleted"
+                                ? ". It holds " + key(row)
+                                        + (isDeadLetter(row)
+                                                ? " until it is retried, cancelled or deleted"
+                                                : UNTIL_UNDONE)
                                 : "");
             case RUNNING, WAITING -> {
                 if (row.place().equals("running") && !row.hasLease()) {
@@ -313,9 +316,13 @@ final class Inspector {
             return "it waits for " + key(row) + " (" + limit + ")";
         }
         String who = maySee(holder.get()) ? "'" + holder.get().id() + "'" : "another call";
-        return holder.get().state() == CallState.FAILED
+        return isDeadLetter(holder.get())
                 ? key(row) + " is held by " + who + ", which has failed; retry or cancel that call"
-                : key(row) + " is held by " + who;
+                : key(row) + " is held by " + who + (holder.get().state().hasEnded() ? UNTIL_UNDONE : "");
+    }
+
+    private static boolean isDeadLetter(CallRow row) {
+        return row.state() == CallState.FAILED && row.parent().isEmpty();
     }
 
     private List<Queries.Worker> workers() {

@@ -8,6 +8,7 @@ import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.Event;
 import dev.hypha.durable.Limit;
+import dev.hypha.durable.Message;
 import dev.hypha.durable.Start;
 import dev.hypha.durable.Submitted;
 import dev.hypha.durable.Submitter;
@@ -15,6 +16,8 @@ import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
+import dev.hypha.durable.internal.data.Signals;
+import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.store.Submissions;
 import dev.hypha.durable.internal.worker.Parent;
 import dev.hypha.durable.internal.worker.ParentWaits;
@@ -55,6 +58,27 @@ final class NodeDurable implements Durable {
     @Override
     public boolean send(String id, String topic, String key, Object value) {
         return submitter.send(id, topic, key, value);
+    }
+
+    @Override
+    public boolean sendOrStart(String id, String topic, String key, Object value, Call<?> call, Start start) {
+        return submitter.sendOrStart(id, topic, key, value, call, start);
+    }
+
+    @Override
+    public <R> Optional<R> ask(String id, String topic, String key, Object value, Class<R> type, Duration timeout)
+            throws InterruptedException {
+        return operator()
+                .ask(id, topic, key, Signals.stored(value, Signals.named(topic)), timeout)
+                .map(json -> Signals.read(json, type, "the reply to '" + key + "'"));
+    }
+
+    @Override
+    public <T> Optional<T> query(String id, String name, Class<T> type) {
+        Request.Published found =
+                requester().ask(new Request.ReadPublished(id, Optional.of(name)), Request.Published.class);
+        return Optional.ofNullable(found.values().get(name))
+                .map(json -> Signals.read(json, type, "the published value '" + name + "'"));
     }
 
     @Override
@@ -153,6 +177,52 @@ final class NodeDurable implements Durable {
                 .compensate(
                         name,
                         below(run, Names.compensationId(run.claim().run().seq(), name), call, Start.NOW, List.of()));
+    }
+
+    @Override
+    public void withdrawCompensation(String name) throws InterruptedException {
+        run("withdrawCompensation").parent().steps().withdraw(name);
+    }
+
+    @Override
+    public boolean patched(String name) throws InterruptedException {
+        return run("patched").parent().patched(name);
+    }
+
+    @Override
+    public void publish(String name, Object value) throws InterruptedException {
+        run("publish").parent().published().publish(name, value);
+    }
+
+    @Override
+    public <R> R continueAsNew(Call<R> next) throws InterruptedException {
+        Run run = run("continueAsNew");
+        EncodedCall current = run.claim().call();
+        EncodedCall encoded = EncodedCall.of(
+                pinnedLike(run, next),
+                StoredOptions.read(current.options()).ancestorLanes().orElse(List.of()),
+                service.host());
+        // Rights go by the name, and those who wait have the type of the result.
+        if (!encoded.hasNameOf(current)
+                || !NodeSubmitter.resultOf(next.function())
+                        .equals(NodeSubmitter.resultOf(run.call().function()))) {
+            throw Errors.badValue("'" + run.claim().id() + "' cannot continue as " + next.function()
+                    + "; give a call of " + current.kind().function() + " with the same type of result");
+        }
+        throw run.parent()
+                .steps()
+                .continueAsNew(encoded, seq -> service.watches().open(seq, run::notice)::close);
+    }
+
+    @Override
+    public <T> Optional<Message<T>> nextMessage(String name, String topic, Class<T> type, Duration timeout)
+            throws InterruptedException {
+        return run("nextMessage").parent().waits().nextMessage(name, topic, type, timeout);
+    }
+
+    @Override
+    public boolean closeInbox() throws InterruptedException {
+        return run("closeInbox").parent().waits().closeInbox();
     }
 
     @Override

@@ -6,7 +6,9 @@ import dev.hypha.durable.Limit;
 import dev.hypha.durable.Start;
 import dev.hypha.durable.internal.data.Signals;
 import dev.hypha.durable.internal.data.Timing;
+import dev.hypha.durable.internal.store.Inbox;
 import dev.hypha.security.Identity;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,19 @@ record NodeOperator(DurableService service, List<Identity> users) implements Dur
     @Override
     public boolean send(String id, String topic, String key, String json) {
         return requester().ask(new Request.Send(id, topic, key, Signals.checked(json, topic)), Boolean.class);
+    }
+
+    @Override
+    public Optional<String> ask(String id, String topic, String key, String json, Duration timeout)
+            throws InterruptedException {
+        return new ReplyWait(requester(), id, new Inbox.Sent(topic, key, Signals.checked(json, topic))).ask(timeout);
+    }
+
+    @Override
+    public Map<String, String> published(String id) {
+        return requester()
+                .ask(new Request.ReadPublished(id, Optional.empty()), Request.Published.class)
+                .values();
     }
 
     @Override

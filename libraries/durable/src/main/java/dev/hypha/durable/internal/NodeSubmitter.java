@@ -12,6 +12,7 @@ import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Origin;
 import dev.hypha.durable.internal.data.Signals;
 import dev.hypha.durable.internal.data.Timing;
+import dev.hypha.durable.internal.store.Inbox;
 import dev.hypha.durable.internal.store.Submissions;
 import dev.hypha.spi.FunctionDescriptor;
 import java.sql.Connection;
@@ -71,18 +72,25 @@ record NodeSubmitter(DurableService service, Optional<Connection> connection) im
                 .map(parameter -> first + " with other arguments (" + parameter + " differs)");
     }
 
-    private static String resultOf(FunctionDescriptor<?, ?> function) {
+    static String resultOf(FunctionDescriptor<?, ?> function) {
         return function.signature().substring(function.signature().lastIndexOf(')') + 1);
     }
 
     @Override
     public boolean signal(String id, String name, Object value) {
-        return ask(new Request.Signal(id, name, Signals.checked(Signals.of(value, name), name)));
+        return ask(new Request.Signal(id, name, Signals.stored(value, Signals.named(name))));
     }
 
     @Override
     public boolean send(String id, String topic, String key, Object value) {
-        return ask(new Request.Send(id, topic, key, Signals.checked(Signals.of(value, topic), topic)));
+        return ask(new Request.Send(id, topic, key, Signals.stored(value, Signals.named(topic))));
+    }
+
+    @Override
+    public boolean sendOrStart(String id, String topic, String key, Object value, Call<?> call, Start start) {
+        return ask(new Request.SendOrStart(
+                newCall(Names.newId(id), call, start, List.of()),
+                new Inbox.Sent(topic, key, Signals.stored(value, Signals.named(topic)))));
     }
 
     @Override

@@ -11,7 +11,9 @@ import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Timing;
+import dev.hypha.durable.internal.store.Inbox;
 import dev.hypha.durable.internal.store.Queries;
+import dev.hypha.durable.internal.store.Replies;
 import dev.hypha.durable.internal.store.Submissions;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,11 @@ import java.util.TreeSet;
     @JsonSubTypes.Type(value = Request.ForceRetry.class, name = "force-retry"),
     @JsonSubTypes.Type(value = Request.Send.class, name = "send"),
     @JsonSubTypes.Type(value = Request.Reschedule.class, name = "reschedule"),
-    @JsonSubTypes.Type(value = Request.ReadTimeline.class, name = "timeline")
+    @JsonSubTypes.Type(value = Request.ReadTimeline.class, name = "timeline"),
+    @JsonSubTypes.Type(value = Request.SendOrStart.class, name = "send-or-start"),
+    @JsonSubTypes.Type(value = Request.Ask.class, name = "ask"),
+    @JsonSubTypes.Type(value = Request.ReadReply.class, name = "reply"),
+    @JsonSubTypes.Type(value = Request.ReadPublished.class, name = "published")
 })
 sealed interface Request<T> {
     /// Carries the request out.
@@ -68,14 +74,17 @@ sealed interface Request<T> {
 
     default Effect effect() {
         return switch (this) {
-            case Submit _, Signal _, Send _, Cancel _, ForceCancel _, Delete _, Reschedule _ -> Effect.JOINS;
-            case Retry _, ForceRetry _, Pause _, DefineLimit _, DefineSchedule _, Unschedule _ -> Effect.COMMITS;
+            case Submit _, Signal _, Send _, SendOrStart _, Cancel _, ForceCancel _, Delete _, Reschedule _ ->
+                Effect.JOINS;
+            case Ask _, Retry _, ForceRetry _, Pause _, DefineLimit _, DefineSchedule _, Unschedule _ -> Effect.COMMITS;
             case Find _,
                     ReadEnding _,
                     Unfinished _,
                     Status _,
                     Describe _,
                     ReadTimeline _,
+                    ReadReply _,
+                    ReadPublished _,
                     ListCalls _,
                     Count _,
                     ListRules _,
@@ -90,6 +99,8 @@ sealed interface Request<T> {
             case Submit it -> "the submission of '" + it.call.id() + "'";
             case Signal it -> "the signal '" + it.name + "' to '" + it.id + "'";
             case Send it -> "the message '" + it.key + "' of '" + it.topic + "' to '" + it.id + "'";
+            case SendOrStart it -> new Send(it.call.id(), it.message.topic(), it.message.key(), "").subject();
+            case Ask it -> new Send(it.id, it.message.topic(), it.message.key(), "").subject();
             case Reschedule it -> "the new time of '" + it.id + "'";
             case DefineSchedule it -> "the schedule '" + it.name + "'";
             case ListCalls it -> "the list " + new TreeSet<>(it.query.states()) + Json.write(it.query.in());
@@ -207,7 +218,7 @@ sealed interface Request<T> {
     record Signal(String id, String name, String json) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            return desk.signal(id, name, Optional.empty(), json);
+            return desk.signal(id, name, json);
         }
     }
 
@@ -264,7 +275,7 @@ sealed interface Request<T> {
     record Send(String id, String topic, String key, String json) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            return desk.signal(id, topic, Optional.of(key), json);
+            return desk.send(id, new Inbox.Sent(topic, key, json));
         }
     }
 
@@ -281,4 +292,34 @@ sealed interface Request<T> {
             return new Inspector(desk).timeline(id);
         }
     }
+
+    record SendOrStart(NewCall call, Inbox.Sent message) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            return desk.sendOrStart(call, message);
+        }
+    }
+
+    record Ask(String id, Inbox.Sent message) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            return desk.ask(id, message);
+        }
+    }
+
+    record ReadReply(String id, String topic, String key) implements Request<Replies.Reply> {
+        @Override
+        public Replies.Reply at(Desk desk) {
+            return desk.reply(id, topic, key);
+        }
+    }
+
+    record ReadPublished(String id, Optional<String> name) implements Request<Published> {
+        @Override
+        public Published at(Desk desk) {
+            return new Published(new Inspector(desk).published(id, name));
+        }
+    }
+
+    record Published(Map<String, String> values) {}
 }

@@ -80,7 +80,10 @@ record Requester(DurableService service, List<Identity> askers) {
     /// Submissions and signals must not outlast a transaction, whatever is wrong with it. A read in a snapshot would
     /// never see a call end.
     private boolean canJoin(Connection connection, Request<?> request) {
-        if (request instanceof Request.Submit || request instanceof Request.Signal || request instanceof Request.Send) {
+        if (request instanceof Request.Submit
+                || request instanceof Request.Signal
+                || request instanceof Request.Send
+                || request instanceof Request.SendOrStart) {
             return true;
         }
         try {

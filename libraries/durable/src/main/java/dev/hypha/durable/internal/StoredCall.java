@@ -55,6 +55,7 @@ final class StoredCall<R> implements Submitted<R> {
                         || it.run().isHandedBack()
                         || !it.run().isStopped());
         if (current.isEmpty()) {
+            stepOf.ifPresent(parent -> parent.steps().joinedElsewhere());
             return end.await(timeout).map(this::outcomeOf);
         }
         Parent parent = current.get();

@@ -486,6 +486,9 @@ class RestTest {
                 "/durable/call?id=refund/12",
                 it -> it.at("/status/state").asText().equals("succeeded"));
         assertHas(curl.get("/durable/timeline?id=refund/12").toString(), "approved", "received");
+        assertEquals(
+                "1011",
+                curl.get("/durable/call?id=refund/12").at("/published/cents").asText());
     }
 
     private static void nodes() throws Exception {

@@ -9,6 +9,7 @@ public final class Errors {
     public static final String NO_STORE = "HYP-DUR-001";
     public static final String DAMAGED = "HYP-DUR-009";
     public static final String OTHER_STORE = "HYP-DUR-011";
+    public static final String BAD_VALUE = "HYP-DUR-015";
     public static final String UNREADABLE = "HYP-DUR-019";
     public static final String BLOCKED = "HYP-DUR-021";
     public static final String CLOSED = "HYP-RUN-001";
@@ -80,7 +81,7 @@ public final class Errors {
     }
 
     public static DurableException badValue(String what) {
-        return new DurableException(Kind.INVALID, "HYP-DUR-015", what);
+        return new DurableException(Kind.INVALID, BAD_VALUE, what);
     }
 
     public static DurableException closed() {

@@ -12,6 +12,7 @@ public final class Names {
     private static final String STEP = RESERVED + "step/";
     private static final String SCHEDULE = RESERVED + "schedule/";
     private static final String COMPENSATION = RESERVED + "compensation/";
+    private static final String ENDED = RESERVED + "ended/";
     private static final int LENGTH_MAX = 256;
     private static final int SHOWN_MAX = 60;
     private static final Pattern WORD = Pattern.compile("[a-zA-Z0-9._-]{1,64}");
@@ -64,7 +65,21 @@ public final class Names {
     }
 
     public static String stepId(long parent, String name) {
-        return STEP + parent + "/" + text("the name of a step", name);
+        return stepPrefix(parent) + text("the name of a step", name);
+    }
+
+    public static String stepPrefix(long parent) {
+        return STEP + parent + "/";
+    }
+
+    /// The id that an ended call gets when a message starts another one under its own.
+    public static String endedId(long seq, String id) {
+        return ENDED + seq + "/" + id;
+    }
+
+    /// The id with which a call was submitted.
+    public static String submittedId(String id) {
+        return id.startsWith(ENDED) ? id.split("/", 3)[2] : id;
     }
 
     public static boolean isStep(String id) {

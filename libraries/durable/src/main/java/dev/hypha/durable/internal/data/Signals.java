@@ -15,8 +15,30 @@ public final class Signals {
 
     private Signals() {}
 
+    /// Names a signal or a topic in an error.
+    public static String named(String name) {
+        return "the signal '" + name + "'";
+    }
+
+    /// The stored form of a value.
+    ///
+    /// @param what names it in an error
+    public static String stored(Object value, String what) {
+        return normalized(of(value, what), what);
+    }
+
+    /// Reads a reply or a published value.
+    public static <T> T read(String json, Class<T> type, String what) {
+        try {
+            return Json.read(json, type);
+        } catch (IllegalArgumentException e) {
+            throw Errors.badValue(what + " is no " + type.getName() + ": " + e.getMessage()
+                    + ". Give the class that the workflow uses");
+        }
+    }
+
     /// Refuses a value that its own class could not read again.
-    public static String of(Object value, String name) {
+    private static String of(Object value, String what) {
         try {
             String json = Json.write(Objects.requireNonNull(value, "value"));
             Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
@@ -25,13 +47,17 @@ public final class Signals {
             }
             return json;
         } catch (IllegalArgumentException e) {
-            throw Errors.badValue("the " + value.getClass().getName() + " for the signal '" + name
-                    + "' cannot be stored as JSON: " + e.getMessage() + ". Send a record, a text or a number");
+            throw Errors.badValue("the " + value.getClass().getName() + " for " + what + " cannot be stored as JSON: "
+                    + e.getMessage() + ". Send a record, a text or a number");
         }
     }
 
     /// Checks JSON from outside, and brings it into the stored form.
     public static String checked(String json, String name) {
+        return normalized(json, named(name));
+    }
+
+    private static String normalized(String json, String what) {
         String stored;
         try {
             JsonNode tree = Json.read(json, JsonNode.class);
@@ -40,11 +66,11 @@ public final class Signals {
             }
             stored = Json.write(tree);
         } catch (IllegalArgumentException e) {
-            throw Errors.badValue("the value of the signal '" + name + "' is not JSON: " + e.getMessage()
+            throw Errors.badValue("the value of " + what + " is not JSON: " + e.getMessage()
                     + ". Give one value, such as true, \"yes\" or {\"by\": \"ann\"}");
         }
         if (stored.length() > EncodedCall.ARGUMENT_BYTES_MAX) {
-            throw Errors.tooLarge("the signal '" + name + "'", stored.length(), EncodedCall.ARGUMENT_BYTES_MAX);
+            throw Errors.tooLarge(what, stored.length(), EncodedCall.ARGUMENT_BYTES_MAX);
         }
         return stored;
     }

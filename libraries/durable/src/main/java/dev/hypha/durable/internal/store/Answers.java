@@ -81,10 +81,15 @@ public final class Answers {
         });
     }
 
+    public boolean has(Entry entry) {
+        return database.read(sql -> sql.exists(
+                "SELECT 1 FROM $waits WHERE seq = ? AND kind = ? AND name = ?", entry.seq, entry.kind, entry.name));
+    }
+
     /// Drops what held only for the last attempt. A call without steps and waits asks everything anew.
     static void beginAttempt(Sql sql, long seq) throws SQLException {
         sql.update("""
-                DELETE FROM $waits WHERE seq = ? AND (kind IN ('deadline', 'blocked', 'provisional', 'escaped') OR (kind = 'answer'
+                DELETE FROM $waits WHERE seq = ? AND (kind IN ('deadline', 'blocked', 'provisional', 'escaped') OR ((kind = 'answer' OR (kind = 'history' AND name LIKE 'request %'))
                     AND NOT EXISTS (SELECT 1 FROM $calls WHERE parent = ?)
                     AND NOT EXISTS (SELECT 1 FROM $waits WHERE seq = ? AND kind IN ('sleep', 'signal', 'first'))))
                 """, seq, seq, seq);

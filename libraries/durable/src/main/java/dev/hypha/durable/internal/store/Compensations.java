@@ -12,24 +12,15 @@ import dev.hypha.durable.internal.data.Origin;
 import dev.hypha.durable.internal.data.Timing;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// What undoes a parent's work when it fails or is cancelled.
+/// Stores what undoes a workflow's work when it fails or is cancelled. [Undoing] decides when that runs.
 ///
-/// A compensation is stored with its parent, and becomes a call of its own when the parent and all its steps have
-/// ended. So it needs no code of the parent, and its failure is a dead letter. An ordered key runs them one after the
-/// other. The parents whose steps are still stopping are listed under the number 0.
+/// A compensation is `open`, then `withdrawn`, or `over` when it has become a call of its own. So it needs no code of
+/// the workflow, and its failure is a dead letter. An ordered key runs those calls one after the other.
 public final class Compensations {
     private static final String LIMIT = "hypha.compensations";
-
-    private static final String LIVE_STEP = """
-            WITH RECURSIVE below (seq) AS (
-                SELECT seq FROM $calls WHERE parent = ?
-                UNION ALL SELECT c.seq FROM below JOIN $calls c ON c.parent = below.seq)
-            SELECT 1 FROM below WHERE (SELECT 1 FROM $queue WHERE seq = below.seq) = 1 LIMIT 1
-            """;
 
     private final Database database;
 
@@ -45,20 +36,55 @@ public final class Compensations {
                 call.id(),
                 call.call(),
                 call.timing(),
-                Optional.of(Names.lane(LIMIT, String.valueOf(parent.seq()))),
+                laneOf(parent.seq()),
                 new Origin("", call.origin().callers(), Optional.empty())));
-        return database.read(sql -> sql.exists(
-                        "SELECT 1 FROM $waits WHERE seq = ? AND kind = 'compensation' AND name = ? AND value = ?",
-                        parent.seq(),
-                        name,
-                        json))
-                || database.briefly(
-                        sql -> sql.update("UPDATE $queue SET steps = 1 WHERE {run}", parent.seq(), parent.token()) > 0
-                                && sql.update("""
-                INSERT INTO $waits (seq, kind, name, value, expires)
-                SELECT ?, 'compensation', ?, ?, count(*) FROM $waits WHERE seq = ? AND kind = 'compensation'
-                ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
-                """, parent.seq(), name, json, parent.seq()) > 0);
+        List<String> stored = database.read(sql -> stored(sql, parent.seq(), name));
+        return stored.contains(json)
+                || database.briefly(sql -> {
+                    if (sql.update("UPDATE $queue SET steps = 1 WHERE {run}", parent.seq(), parent.token()) == 0) {
+                        return false;
+                    } else if (stored.isEmpty()) {
+                        History.append(sql, parent, History.Operation.compensation(name));
+                    }
+                    sql.update("""
+                    INSERT INTO $waits (seq, kind, name, value, expires)
+                    SELECT ?, 'compensation', ?, ?, count(*) FROM $waits WHERE seq = ? AND kind = 'compensation'
+                    ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
+                    """, parent.seq(), name, json, parent.seq());
+                    return true;
+                });
+    }
+
+    private static List<String> stored(Sql sql, long parent, String name) throws SQLException {
+        return sql.texts(
+                "SELECT COALESCE(value, '') FROM $waits WHERE seq = ? AND kind = 'compensation' AND name = ?",
+                parent,
+                name);
+    }
+
+    private static Optional<String> laneOf(long parent) {
+        return Optional.of(Names.lane(LIMIT, String.valueOf(parent)));
+    }
+
+    public boolean has(long parent, String name) {
+        return !database.read(sql -> stored(sql, parent, name)).isEmpty();
+    }
+
+    /// Keeps a compensation from running. Its row stays, so that a later run does not store it again.
+    ///
+    /// @return false if this is not the current run
+    public boolean withdraw(RunId parent, String name) {
+        return database.briefly(sql -> {
+            if (!LiveRow.lockIfCurrent(sql, parent)) {
+                return false;
+            }
+            sql.update(
+                    "UPDATE $waits SET state = 'withdrawn' WHERE seq = ? AND kind = 'compensation' AND name = ? AND state = 'open'",
+                    parent.seq(),
+                    name);
+            History.append(sql, parent, History.Operation.withdrawal(name));
+            return true;
+        });
     }
 
     /// Lets a call refuse to be cancelled from now on.
@@ -69,105 +95,52 @@ public final class Compensations {
             if (sql.update("UPDATE $queue SET steps = 1 WHERE {run} AND cancel = 0", run.seq(), run.token()) == 0) {
                 return false;
             }
-            sql.update(
-                    "INSERT INTO $waits (seq, kind, name) VALUES (?, 'final', '') ON CONFLICT DO NOTHING", run.seq());
+            if (sql.update(
+                            "INSERT INTO $waits (seq, kind, name) VALUES (?, 'final', '') ON CONFLICT DO NOTHING",
+                            run.seq())
+                    > 0) {
+                History.append(sql, run, History.Operation.REFUSE_CANCEL);
+            }
             return true;
         });
     }
 
-    static boolean refusesCancel(Sql sql, LiveRow row) throws SQLException {
-        return row.hasDependents() && sql.exists("SELECT 1 FROM $waits WHERE seq = ? AND kind = 'final'", row.seq());
-    }
-
+    /// Those that are not withdrawn, the newest first.
     static List<String> namesOf(Sql sql, long parent) throws SQLException {
         return sql.texts(
-                "SELECT name FROM $waits WHERE seq = ? AND kind = 'compensation' ORDER BY expires DESC", parent);
+                "SELECT name FROM $waits WHERE seq = ? AND kind = 'compensation' AND state <> 'withdrawn' ORDER BY expires DESC",
+                parent);
     }
 
-    /// Submits the compensations of a call that has not succeeded, or notes that its steps must end first.
-    ///
-    /// @return whether it has submitted any
-    static boolean begin(Sql sql, long parent) throws SQLException {
-        List<Map.Entry<String, String>> open =
-                sql.query("""
-                SELECT name, value FROM $waits WHERE seq = ? AND kind = 'compensation' AND state = 'open'
-                ORDER BY expires DESC
-                """, row -> Map.entry(row.getString(1), Sql.text(row, "value")), parent);
-        if (open.isEmpty()) {
-            return false;
-        } else if (sql.exists(LIVE_STEP, parent)) {
-            sql.update(
-                    "INSERT INTO $waits (seq, kind, name) VALUES (0, 'stopping', ?) ON CONFLICT DO NOTHING",
-                    String.valueOf(parent));
-            return false;
-        }
+    /// Turns compensations into calls, which run in the given order under the key of one workflow.
+    static void submit(Sql sql, long workflow, List<CompensationRow> rows) throws SQLException {
         String storeId = sql.texts("SELECT store_id FROM $meta").getFirst();
         sql.update("INSERT INTO $limits VALUES (?, 1, ?, 1000) ON CONFLICT DO NOTHING", LIMIT, Limit.NONE.starts());
-        for (var each : open) {
-            var _ = sql.dialect()
-                    .insert(
-                            sql,
-                            read(Names.compensationId(parent, each.getKey()), each.getValue()),
-                            OptionalLong.empty(),
-                            storeId);
+        for (CompensationRow each : rows) {
+            for (String json : sql.texts(
+                    "UPDATE $waits SET state = 'over' WHERE seq = ? AND kind = 'compensation' AND name = ? RETURNING COALESCE(value, '')",
+                    each.owner(),
+                    each.name())) {
+                var _ = sql.dialect()
+                        .insert(
+                                sql,
+                                read(Names.compensationId(each.owner(), each.name()), json, workflow),
+                                OptionalLong.empty(),
+                                storeId);
+            }
         }
-        sql.update("UPDATE $waits SET state = 'over' WHERE seq = ? AND kind = 'compensation'", parent);
-        return true;
     }
 
     /// A damaged one becomes a dead letter, by its placement.
-    private static NewCall read(String id, String json) {
+    private static NewCall read(String id, String json, long workflow) {
         try {
-            return Json.read(json, NewCall.class);
+            NewCall stored = Json.read(json, NewCall.class);
+            return new NewCall(id, stored.call(), stored.timing(), laneOf(workflow), stored.origin());
         } catch (IllegalArgumentException e) {
             EncodedCall damaged =
                     new EncodedCall(new CallKind(0, "unknown", 0, "damaged", ""), "{}", CheckedBytes.MISSING);
             return new NewCall(
                     id, damaged, Timing.of(Start.NOW), Optional.empty(), new Origin("", List.of(), Optional.empty()));
         }
-    }
-
-    /// Whether an ended call has compensations to run that are no calls yet.
-    static boolean arePending(Sql sql, long parent) throws SQLException {
-        return sql.exists("""
-                SELECT 1 FROM $waits w WHERE seq = ? AND kind = 'compensation' AND state = 'open'
-                    AND (SELECT state FROM $outcomes WHERE seq = w.seq) <> 'SUCCEEDED'
-                """, parent);
-    }
-
-    /// Submits the compensations of the parents whose steps have stopped.
-    ///
-    /// @return the number of those parents
-    public int beginStopped() {
-        return beginAll(database.read(
-                sql -> sql.longs("SELECT CAST(name AS bigint) FROM $waits WHERE seq = 0 AND kind = 'stopping'")));
-    }
-
-    /// Checks a page for parents that a release without compensations has ended.
-    public Parking.Swept sweep(long after) {
-        OptionalLong last = database.read(sql -> Upkeep.endOfPage(sql, "$waits", after));
-        long[] ended = database.read(sql -> sql.longs("""
-                SELECT DISTINCT seq FROM $waits w WHERE seq > ? AND seq <= ? AND kind = 'compensation'
-                    AND state = 'open' AND (SELECT state FROM $outcomes WHERE seq = w.seq) <> 'SUCCEEDED'
-                """, after, last.orElse(Long.MAX_VALUE)));
-        return new Parking.Swept(last, beginAll(ended) > 0);
-    }
-
-    private int beginAll(long[] parents) {
-        int begun = 0;
-        for (long parent : parents) {
-            if (!database.read(sql -> sql.exists(LIVE_STEP, parent))
-                    && database.transaction(sql -> {
-                        sql.update(
-                                "DELETE FROM $waits WHERE seq = 0 AND kind = 'stopping' AND name = ?",
-                                String.valueOf(parent));
-                        return sql.exists(
-                                        "SELECT 1 FROM $outcomes WHERE seq = ? AND state <> 'SUCCEEDED' {lock}", parent)
-                                && begin(sql, parent);
-                    })) {
-                begun++;
-            }
-        }
-        return begun;
     }
 }

@@ -107,6 +107,9 @@ abstract class Dialect {
     /// Converts an array to what the driver takes as a parameter.
     abstract Object array(Object array);
 
+    /// Follows a statement that has used `{next token}`.
+    void tookToken(Sql sql) throws SQLException {}
+
     abstract boolean hasTables(Sql sql) throws SQLException;
 
     /// Waits until no other transaction has called this method.

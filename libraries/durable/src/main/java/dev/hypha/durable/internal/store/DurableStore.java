@@ -103,6 +103,30 @@ public final class DurableStore implements AutoCloseable {
         return new Compensations(database);
     }
 
+    public History history() {
+        return new History(database);
+    }
+
+    public Undoing undoing() {
+        return new Undoing(database);
+    }
+
+    public Replies replies() {
+        return new Replies(database);
+    }
+
+    public PublishedValues publishedValues() {
+        return new PublishedValues(database);
+    }
+
+    public Continuations continuations() {
+        return new Continuations(database);
+    }
+
+    public Successors successors() {
+        return new Successors(database, id);
+    }
+
     public Retries retries() {
         return new Retries(database);
     }

@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.StoredFailure;
 import dev.hypha.durable.internal.data.Wake;
 import java.sql.SQLException;
@@ -11,11 +12,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -32,11 +35,16 @@ final class Endings {
     /// The calls whose steps are still to be cancelled. A list instead of recursion, because steps may nest deeply.
     private final Queue<Long> parents = new ArrayDeque<>();
 
-    private final Queue<Long> unsuccessful = new ArrayDeque<>();
+    /// The ended calls that may have work to undo, with whether they hold their keys.
+    private final SequencedMap<Long, Boolean> undoing = new LinkedHashMap<>();
+
+    private final CancelRefusals refusals;
+    private boolean isForced;
     private boolean madeWork;
 
     Endings(Sql sql) {
         this.sql = sql;
+        this.refusals = new CancelRefusals(sql);
     }
 
     /// Whether other calls may have become due.
@@ -77,7 +85,7 @@ final class Endings {
 
     private void keepKey(LiveRow row) throws SQLException {
         sql.update("""
-                UPDATE $queue SET state = 'dead', owner = NULL, expires = NULL, waiting = NULL, checkpoint = NULL
+                UPDATE $queue SET state = 'dead', cancel = 0, owner = NULL, expires = NULL, waiting = NULL, checkpoint = NULL
                 WHERE seq = ?
                 """, row.seq());
         poke(row); // the limit may have stopped being ordered
@@ -114,11 +122,19 @@ final class Endings {
                 cause,
                 followsParent);
         if (row.hasDependents()) {
-            unsuccessful.add(row.seq());
+            undoing.put(row.seq(), false);
+        }
+        if (!row.isRunning()) {
+            Inbox.noticeUnread(sql, row.seq());
         }
     }
 
-    void remove(LiveRow row) throws SQLException {
+    private void remove(LiveRow row) throws SQLException {
+        if (row.holds() && row.hasDependents() && Undoing.hasWork(sql, row.seq())) {
+            keepKey(row);
+            undoing.put(row.seq(), true);
+            return;
+        }
         sql.update("DELETE FROM $queue WHERE seq = ?", row.seq());
         poke(row);
         tellDependents(row);
@@ -139,6 +155,15 @@ final class Endings {
                 row.seq());
         Answers.beginAttempt(sql, row.seq());
         requeue(row, true, List.of(), OptionalLong.of(pauseMillis));
+    }
+
+    void continueAsNew(LiveRow row, EncodedCall next) throws SQLException {
+        if (row.cancel() != 0) {
+            handBack(row, true);
+        } else {
+            Continuations.begin(sql, row.seq(), next);
+            madeWork = true;
+        }
     }
 
     /// @param started false if the function certainly has not run
@@ -262,15 +287,21 @@ final class Endings {
     /// Cancels a call that has not ended, and all its steps.
     ///
     /// @param force whether to end a parked call without running it, and to ignore `refuseCancel`
-    void cancel(LiveRow row, boolean force) throws SQLException {
+    /// @return false if it refuses
+    boolean cancel(LiveRow row, boolean force) throws SQLException {
+        if (!force && refusals.refuses(row)) {
+            return false;
+        }
+        isForced = force;
         cancelOne(row, LiveRow.CANCELLED, force);
         endDependents();
+        return true;
     }
 
     /// A parked parent runs once more, so that it gets its interrupt as it would in memory.
     private void cancelOne(LiveRow row, int cancel, boolean force) throws SQLException {
-        if (!force && Compensations.refusesCancel(sql, row)) {
-            return;
+        if (row.runs() > 0 && row.cancel() == 0) {
+            History.appendCancel(sql, row.seq());
         }
         boolean runsAgain = !force && row.isParked() && !row.isBlocked() && sql.exists("SELECT 1 FROM $leases");
         if (!row.isRunning() && !runsAgain) {
@@ -293,14 +324,15 @@ final class Endings {
             for (long step : sql.longs(
                     "SELECT seq FROM $calls c WHERE parent = ? AND (SELECT 1 FROM $queue WHERE seq = c.seq) = 1",
                     parents.remove())) {
-                Optional<LiveRow> row = LiveRow.lock(sql, step);
-                if (row.isPresent()) {
+                Optional<LiveRow> row = LiveRow.lock(sql, step).filter(it -> !it.isDead());
+                if (row.isPresent() && !(isForced ? refusals.refusesItself(row.get()) : refusals.refuses(row.get()))) {
                     cancelOne(row.get(), LiveRow.CANCELLED_WITH_PARENT, false);
                 }
             }
         }
-        while (!unsuccessful.isEmpty()) {
-            madeWork |= Compensations.begin(sql, unsuccessful.remove());
+        for (var each : undoing.reversed().entrySet()) { // steps before their parents
+            madeWork |= Undoing.advance(sql, each.getKey(), each.getValue());
         }
+        undoing.clear();
     }
 }

@@ -1,18 +1,23 @@
 package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.CallState;
-import dev.hypha.durable.Event;
 import dev.hypha.durable.internal.data.Errors;
-import dev.hypha.durable.internal.data.Names;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Stores the signals and messages that are sent to calls. The name of a message's row has two lines: its topic, and
-/// its key.
+/// its key. Its state is `open`, `taken`, or `next` if it is kept for a [successor][Successors].
+///
+/// Senders share a lock of the call's row in `calls`. So whoever locks that row sees all accepted messages.
 public final class Inbox {
     /// Parameters: [#topic].
     private static final String OF_TOPIC = "FROM $waits WHERE seq = ? AND kind = 'message' AND name > ? AND name < ?";
+
+    private static final String NAMED = "FROM $waits WHERE seq = ? AND kind = 'message' AND name = ?";
+    private static final String UNREAD = "FROM $waits WHERE seq = ? AND kind = 'message' AND state = 'open'";
 
     private final Database database;
 
@@ -29,17 +34,33 @@ public final class Inbox {
         }
     }
 
+    /// A message as its sender gives it.
+    public record Sent(String topic, String key, String json) {
+        String name() {
+            return nameOf(topic, key);
+        }
+    }
+
+    record Taken(String name, String json) {}
+
+    /// The messages that an ended call has not read.
+    ///
+    /// @param topic that of one of them
+    public record Unread(String id, long count, String topic) {}
+
     Inbox(Database database) {
         this.database = database;
     }
 
     public Receiver receiver(String id) {
-        return database.read(sql -> sql.first(
-                        "SELECT seq, function_name, (SELECT state FROM $outcomes WHERE seq = c.seq) AS outcome"
-                                + " FROM $calls c WHERE id = ?",
-                        row -> new Receiver(row.getLong(1), row.getString(2), Sql.optional(row, "outcome")),
-                        id))
-                .orElseThrow(() -> Errors.unknown(id));
+        return database.read(sql -> receiver(sql, id)).orElseThrow(() -> Errors.unknown(id));
+    }
+
+    static Optional<Receiver> receiver(Sql sql, String id) throws SQLException {
+        return sql.first(
+                "SELECT seq, function_name, (SELECT state FROM $outcomes WHERE seq = c.seq) AS outcome FROM $calls c WHERE id = ?",
+                row -> new Receiver(row.getLong(1), row.getString(2), Sql.optional(row, "outcome")),
+                id);
     }
 
     /// Returns whether this is the value that counts.
@@ -52,51 +73,150 @@ public final class Inbox {
                     WHERE ($waits.value IS NULL AND $waits.state = 'open' AND $waits.expires > {now})
                         OR $waits.state = 'doubted' OR ($waits.state = 'unreadable' AND ? = 1)
                     """, to.seq(), name, json, to.isDeadLetter()) > 0) {
-                noteArrival(sql, to.seq(), Waits.Kind.SIGNAL, name);
-                return notice(sql, to);
+                noteArrival(sql, to.seq(), Waits.Kind.SIGNAL, name, Optional.empty());
+                return notice(sql, to.seq());
             }
-            return has(sql, to, "signal", name, json);
+            return sql.exists(
+                    "SELECT 1 FROM $waits WHERE seq = ? AND kind = 'signal' AND name = ? AND value = ?",
+                    to.seq(),
+                    name,
+                    json);
         });
+    }
+
+    /// Returns whether this is the value of its key, and the call has read it or still can.
+    public boolean send(Receiver to, Sent message) {
+        return database.run(Database.Mode.TRANSACTION, true, sql -> send(sql, to, message));
+    }
+
+    static boolean send(Sql sql, Receiver to, Sent message) throws SQLException {
+        boolean accepts = to.mayStillRun()
+                && sql.exists("SELECT 1 FROM $calls WHERE seq = ? {share}", to.seq())
+                && isOpen(sql, to.seq());
+        return accepts
+                ? add(sql, to.seq(), message, "open")
+                : matchesDelivered(sql, to.seq(), message).orElse(false);
+    }
+
+    static boolean isOpen(Sql sql, long seq) throws SQLException {
+        return !sql.exists("""
+                SELECT 1 FROM $waits WHERE seq = ? AND kind = 'closed'
+                UNION ALL SELECT 1 FROM $outcomes WHERE seq = ? AND state <> 'FAILED'
+                """, seq, seq);
     }
 
     /// Returns whether this is the value of its key. Each message is later than the last, so that they keep their
     /// order.
-    public boolean send(Receiver to, String topic, String key, String json) {
-        String name = topic + "\n" + key;
-        return database.run(Database.Mode.TRANSACTION, true, sql -> {
-            if (to.mayStillRun()
-                    && sql.update(
-                                    """
-                    INSERT INTO $waits (seq, kind, name, value, expires)
-                    SELECT ?, 'message', ?, ?, CASE WHEN max(expires) >= {now} THEN max(expires) + 1 ELSE {now} END
-                    """ + OF_TOPIC + " ON CONFLICT DO NOTHING",
-                                    Dialect.concat(new Object[] {to.seq(), name, json}, topic(to.seq(), topic)))
-                            > 0) {
-                return notice(sql, to);
+    static boolean add(Sql sql, long seq, Sent message, String state) throws SQLException {
+        boolean isNew = sql.update(
+                        """
+                INSERT INTO $waits (seq, kind, name, value, state, expires)
+                SELECT ?, 'message', ?, ?, ?, CASE WHEN max(expires) >= {now} THEN max(expires) + 1 ELSE {now} END
+                """ + OF_TOPIC + " ON CONFLICT DO NOTHING",
+                        Dialect.concat(
+                                new Object[] {seq, message.name(), message.json(), state}, topic(seq, message.topic())))
+                > 0;
+        if (!isNew && sql.exists("SELECT 1 " + NAMED + " AND value = ?", seq, message.name(), message.json())) {
+            return true;
+        }
+        // After the insert, because the workflow may replace the row by its key at any moment.
+        Optional<Boolean> matches = MessageKeys.matches(sql, seq, message);
+        if (isNew && matches.isEmpty()) {
+            return notice(sql, seq);
+        } else if (isNew) {
+            sql.update("DELETE " + NAMED, seq, message.name());
+        }
+        return matches.orElse(false);
+    }
+
+    /// Compares a message with the one of its key that was read or is kept for a successor; empty if there is none.
+    static Optional<Boolean> matchesDelivered(Sql sql, long seq, Sent message) throws SQLException {
+        Optional<Boolean> matches = sql.first(
+                "SELECT value " + NAMED + " AND state <> 'open'",
+                row -> message.json().equals(row.getString(1)),
+                seq,
+                message.name());
+        return matches.isPresent() ? matches : MessageKeys.matches(sql, seq, message);
+    }
+
+    /// Refuses further messages, unless some are unread.
+    ///
+    /// @return whether it has closed the inbox
+    public boolean close(long seq) {
+        return database.briefly(sql -> {
+            excludeSenders(sql, seq);
+            if (sql.exists("SELECT 1 " + UNREAD + " LIMIT 1", seq)) {
+                return false;
             }
-            return has(sql, to, "message", name, json);
+            sql.update("INSERT INTO $waits (seq, kind, name) VALUES (?, 'closed', '') ON CONFLICT DO NOTHING", seq);
+            return true;
         });
     }
 
-    private static boolean notice(Sql sql, Receiver to) throws SQLException {
-        return sql.update("INSERT INTO $notices (seq) VALUES (?)", to.seq()) > 0;
+    /// The update fails the transactions of senders whose snapshots would not show what follows.
+    static void excludeSenders(Sql sql, long seq) throws SQLException {
+        var _ = sql.exists("SELECT 1 FROM $calls WHERE seq = ? {lock}", seq);
+        sql.update("UPDATE $calls SET due = due WHERE seq = ?", seq);
     }
 
-    private static boolean has(Sql sql, Receiver to, String kind, String name, String json) throws SQLException {
-        return sql.exists(
-                "SELECT 1 FROM $waits WHERE seq = ? AND kind = ? AND name = ? AND value = ?",
-                to.seq(),
-                kind,
-                name,
-                json);
+    public long unreadCount(long seq) {
+        return database.read(sql -> sql.longs("SELECT count(*) " + UNREAD, seq))[0];
     }
 
-    static void noteArrival(Sql sql, long seq, Waits.Kind kind, String name) throws SQLException {
+    /// Lets the upkeep find the messages of a call that ends outside a worker.
+    static void noticeUnread(Sql sql, long seq) throws SQLException {
+        sql.update("INSERT INTO $notices (seq) SELECT seq " + UNREAD + " LIMIT 1", seq);
+    }
+
+    /// The ended calls with notices that no run has taken.
+    public long[] endedWithNotices() {
+        return database.read(sql ->
+                sql.longs("SELECT DISTINCT seq FROM $notices n WHERE (SELECT 1 FROM $outcomes WHERE seq = n.seq) = 1"));
+    }
+
+    /// The unread messages of those of some calls that have ended. Only one caller gets each finding.
+    public List<Unread> claimUnread(long[] seqs) {
+        List<Unread> claimed = new ArrayList<>();
+        for (Map.Entry<Long, Unread> each : database.read(sql -> sql.query(
+                """
+                SELECT seq, (SELECT id FROM $calls WHERE seq = w.seq) AS id, count(*), min(name) FROM $waits w
+                WHERE seq {in} AND kind = 'message' AND state = 'open' AND (SELECT 1 FROM $outcomes WHERE seq = w.seq) = 1
+                GROUP BY seq
+                """,
+                row -> Map.entry(
+                        row.getLong(1), new Unread(Sql.text(row, "id"), row.getLong(3), topicOf(row.getString(4)))),
+                seqs))) {
+            if (database.single(sql -> sql.update("""
+                    INSERT INTO $waits (seq, kind, name, expires) SELECT seq, 'unread', '', ? FROM $calls WHERE seq = ?
+                    ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires WHERE $waits.expires <> excluded.expires
+                    """, each.getValue().count(), each.getKey())) > 0) {
+                claimed.add(each.getValue());
+            }
+        }
+        return claimed;
+    }
+
+    private static boolean notice(Sql sql, long seq) throws SQLException {
+        return sql.update("INSERT INTO $notices (seq) VALUES (?)", seq) > 0;
+    }
+
+    /// @param message the name of the one that the wait has taken
+    static void noteArrival(Sql sql, long seq, Waits.Kind kind, String name, Optional<String> message)
+            throws SQLException {
         sql.update(
-                "INSERT INTO $waits (seq, kind, name, expires) VALUES (?, ?, ?, {now}) ON CONFLICT DO NOTHING",
+                "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (?, ?, ?, {now}, ?) ON CONFLICT DO NOTHING",
                 seq,
                 Waits.stored(kind) + " came",
-                name);
+                name,
+                message);
+    }
+
+    static String nameOf(String topic, String key) {
+        return topic + "\n" + key;
+    }
+
+    static String keyOf(String name) {
+        return name.substring(name.indexOf('\n') + 1);
     }
 
     private static Object[] topic(long seq, String topic) {
@@ -108,39 +228,12 @@ public final class Inbox {
     }
 
     /// Takes the oldest message of a topic, if it has come by a time.
-    static Optional<String> take(Sql sql, long seq, String topic, long until) throws SQLException {
+    static Optional<Taken> take(Sql sql, long seq, String topic, long until) throws SQLException {
         return sql.first(
                 "UPDATE $waits SET state = 'taken' WHERE name = (SELECT name " + OF_TOPIC
                         + " AND state = 'open' AND expires <= ? ORDER BY expires, name LIMIT 1)"
-                        + " AND seq = ? AND kind = 'message' AND state = 'open' RETURNING value",
-                row -> row.getString(1),
+                        + " AND seq = ? AND kind = 'message' AND state = 'open' RETURNING name, value",
+                row -> new Taken(row.getString(1), row.getString(2)),
                 Dialect.concat(topic(seq, topic), until, seq));
-    }
-
-    /// The earliest of some events, if it has come by a time.
-    static Optional<Event> first(Sql sql, long seq, List<Event> events, long until) throws SQLException {
-        Optional<Event> first = Optional.empty();
-        long before = until + 1;
-        for (Event each : events) {
-            long[] time = switch (each.kind()) {
-                case SIGNAL -> sql.longs("""
-                            SELECT (SELECT expires FROM $waits WHERE seq = w.seq AND kind = 'signal came' AND name = w.name)
-                            FROM $waits w WHERE seq = ? AND kind = 'signal' AND name = ? AND value IS NOT NULL
-                            """, seq, each.name());
-                case MESSAGE ->
-                    sql.longs(
-                            "SELECT expires " + OF_TOPIC + " AND state = 'open' ORDER BY expires LIMIT 1",
-                            topic(seq, each.name()));
-                case STEP ->
-                    sql.longs(
-                            "SELECT ended FROM $outcomes WHERE seq = (SELECT seq FROM $calls WHERE id = ?)",
-                            Names.stepId(seq, each.name()));
-            };
-            if (time.length > 0 && time[0] < before) {
-                before = time[0];
-                first = Optional.of(each);
-            }
-        }
-        return first;
     }
 }

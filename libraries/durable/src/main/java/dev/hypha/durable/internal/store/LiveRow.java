@@ -40,6 +40,10 @@ record LiveRow(
         return sql.first(SELECT + "seq = ? {lock}", LiveRow::read, seq);
     }
 
+    static boolean lockIfCurrent(Sql sql, RunId run) throws SQLException {
+        return sql.exists("SELECT 1 FROM $queue WHERE {run} {lock}", run.seq(), run.token());
+    }
+
     static List<LiveRow> lockAll(Sql sql, long[] seqs) throws SQLException {
         return sql.query(SELECT + "seq {in} ORDER BY seq {lock}", LiveRow::read, seqs);
     }

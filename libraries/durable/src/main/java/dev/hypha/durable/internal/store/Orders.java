@@ -21,19 +21,17 @@ public final class Orders {
     public boolean cancel(long seq, boolean force) {
         return database.transaction(sql -> {
             Optional<LiveRow> row = LiveRow.lock(sql, seq);
-            Endings endings = new Endings(sql);
             if (row.isPresent() && !row.get().isDead()) {
-                endings.cancel(row.get(), force);
-                return force || !Compensations.refusesCancel(sql, row.get());
+                return new Endings(sql).cancel(row.get(), force);
             }
-            if (row.isPresent()) {
-                endings.remove(row.get());
-            }
-            return sql.update(
-                            "UPDATE $outcomes SET state = 'CANCELLED', ended = {now}"
-                                    + " WHERE seq = ? AND state = 'FAILED' AND step = 0",
+            boolean wasDeadLetter = sql.update(
+                            "UPDATE $outcomes SET state = 'CANCELLED', ended = {now} WHERE seq = ? AND state = 'FAILED' AND step = 0",
                             seq)
                     > 0;
+            if (row.isPresent()) {
+                var _ = Undoing.advance(sql, seq, true);
+            }
+            return wasDeadLetter;
         });
     }
 
@@ -69,9 +67,18 @@ public final class Orders {
     public void delete(long seq, String id) {
         var _ = database.transaction(sql -> {
             var _ = lockEnded(sql, seq, id, "deleted");
-            if (Compensations.arePending(sql, seq)) {
+            boolean holdsKey = sql.exists(
+                    CompensationRow.BELOW
+                            + "SELECT 1 FROM family WHERE (SELECT state FROM $queue WHERE seq = family.seq) = 'dead'",
+                    seq);
+            if (CompensationRow.below(sql, seq).stream()
+                    .anyMatch(each -> holdsKey || each.call().isEmpty())) {
+                throw Errors.wrongState("the compensations of '" + id
+                        + "' have not run yet; see 'hypha durable timeline', and delete it later");
+            } else if (Successors.isAwaited(sql, seq)) {
                 throw Errors.wrongState(
-                        "the compensations of '" + id + "' wait for its steps to stop; delete it later");
+                        "'" + id
+                                + "' keeps messages for the next call of its id, which starts when this one has succeeded or is cancelled; retry or cancel it instead");
             }
             deleteTrees(sql, new long[] {seq});
             return true;

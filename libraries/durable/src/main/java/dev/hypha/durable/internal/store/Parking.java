@@ -94,10 +94,15 @@ public final class Parking {
                 WHERE seq {among} SELECT seq FROM $queue WHERE seq {in} AND state <> 'dead' {skip} {end} RETURNING seq
                 """, row -> row.getLong(1), calls));
         List<Object[]> rows = new ArrayList<>();
-        wakes.forEach((parent, wake) -> wake.calls().stream()
-                .filter(live::contains)
-                .forEach(call -> rows.add(new Object[] {call, parent.toString()})));
-        sql.batch("INSERT INTO $waits (seq, kind, name) VALUES (?, 'watcher', ?) ON CONFLICT DO NOTHING", rows);
+        wakes.forEach((parent, wake) -> {
+            List<Long> own = wake.calls().stream().filter(live::contains).toList();
+            if (!own.isEmpty()) {
+                rows.add(new Object[] {parent.toString(), Sql.array(own)});
+            }
+        });
+        sql.batch(
+                "INSERT INTO $waits (seq, kind, name) SELECT seq, 'watcher', ? FROM $queue WHERE seq {in} ON CONFLICT DO NOTHING",
+                rows);
         return live;
     }
 
@@ -158,7 +163,7 @@ public final class Parking {
                 : Set.copyOf(sql.query(
                         """
                 SELECT seq, kind, name FROM $waits WHERE seq {in} AND kind IN ('signal', 'message')
-                    AND value IS NOT NULL AND state <> 'taken'
+                    AND value IS NOT NULL AND state NOT IN ('taken', 'next')
                 """,
                         row -> new Arrival(
                                 row.getLong(1), row.getString(2).equals("signal"), Inbox.topicOf(row.getString(3))),

@@ -45,6 +45,7 @@ final class PostgresDialect extends Dialect {
                 Map.entry("end", "))"),
                 Map.entry("position", "strpos"),
                 Map.entry("lock", "FOR UPDATE"),
+                Map.entry("share", "FOR KEY SHARE"),
                 Map.entry("skip", "FOR UPDATE SKIP LOCKED"),
                 // A subquery is evaluated once, when the first row needs it, and so after the rows were locked.
                 Map.entry("next token", "(SELECT nextval('$tokens'))"),

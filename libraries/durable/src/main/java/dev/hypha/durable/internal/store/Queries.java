@@ -55,7 +55,7 @@ public final class Queries {
                 """
                 SELECT function_name, o.result, o.failure,
                     (SELECT 1 FROM $queue WHERE seq = c.seq AND state <> 'dead') AS live
-                FROM $calls c LEFT JOIN $outcomes o ON o.seq = c.seq WHERE c.seq = ? AND c.id = ?
+                FROM $calls c LEFT JOIN $outcomes o ON o.seq = c.seq WHERE c.seq = ? AND c.id IN (?, ?)
                 """,
                 row -> new Ending(
                         row.getString("function_name"),
@@ -63,7 +63,8 @@ public final class Queries {
                         Optional.ofNullable(row.getBytes("result")).map(CheckedBytes::stored),
                         Sql.optional(row, "failure")),
                 seq,
-                id));
+                id,
+                Names.endedId(seq, id)));
     }
 
     /// Those of some calls that have not ended.
@@ -88,7 +89,7 @@ public final class Queries {
         return rows;
     }
 
-    private Optional<CallRow> numbered(long seq) {
+    public Optional<CallRow> numbered(long seq) {
         return database.read(sql -> sql.first(CallRow.SELECT + "c.seq = ?", CallRow::read, seq));
     }
 

@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.Failure;
 import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.data.EncodedCall;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -38,4 +39,7 @@ public sealed interface Report {
 
     /// The worker's code does not fit what is stored, so the call waits for other code.
     record Blocked(RunId run, Failure why) implements Report {}
+
+    /// The workflow begins again with another call.
+    record Continued(RunId run, EncodedCall next) implements Report {}
 }

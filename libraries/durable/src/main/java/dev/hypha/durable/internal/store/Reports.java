@@ -122,6 +122,7 @@ public final class Reports {
                         Parking.restore(sql, row.seq(), it.waiting());
                     }
                     case Report.Parked it -> endings.parkCancelled(row, it.waiting());
+                    case Report.Continued it -> endings.continueAsNew(row, it.next());
                     case Report.Blocked it -> endings.block(row, it.why());
                 }
                 accepted.add(report.run());

@@ -22,6 +22,7 @@ import java.util.OptionalLong;
 /// | `{texts}` | a table `given` whose column `value` has the elements of the parameter |
 /// | `{among}` ... `{end}` | is a result of the query between them, which runs once |
 /// | `{lock}`, `{skip}` | locks the selected rows; the second leaves out those that are locked |
+/// | `{share}` | keeps others from `{lock}` on the selected rows, but not from `{share}` |
 /// | `{run}` | a row of `queue` is running with the number and the token of the two parameters |
 /// | `{parked}` | a row of `queue` is [parked][Parking], and not due |
 final class Sql {

@@ -24,6 +24,7 @@ final class SqliteDialect extends Dialect {
                 Map.entry("position", "instr"),
                 Map.entry("lock", ""),
                 Map.entry("skip", ""),
+                Map.entry("share", ""),
                 Map.entry("next token", "(SELECT COALESCE(max(last), 0) + 1 FROM $tokens)"),
                 Map.entry("serial", "integer PRIMARY KEY AUTOINCREMENT"),
                 Map.entry("number", "integer"),
@@ -45,6 +46,11 @@ final class SqliteDialect extends Dialect {
 
     @Override
     void excludeOthers(Sql sql) {}
+
+    @Override
+    void tookToken(Sql sql) throws SQLException {
+        sql.update("UPDATE $tokens SET last = last + 1");
+    }
 
     @Override
     OptionalLong insert(Sql sql, NewCall call, OptionalLong parent, String storeId) throws SQLException {
@@ -69,7 +75,7 @@ final class SqliteDialect extends Dialect {
         if (seqs.length == 0) {
             return List.of();
         }
-        sql.update("UPDATE $tokens SET last = last + 1");
+        tookToken(sql);
         sql.update(
                 "INSERT INTO $starts (lane, expires) SELECT lane, {now} + period FROM $queue WHERE seq {in} AND period > 0",
                 seqs);

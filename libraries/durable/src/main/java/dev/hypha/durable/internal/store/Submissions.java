@@ -1,6 +1,7 @@
 package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.internal.data.EncodedCall;
+import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -8,6 +9,9 @@ import java.util.OptionalLong;
 
 /// Stores calls and steps.
 public final class Submissions {
+    private static final String CALL =
+            "seq, function_id, function_name, priority, placement, unit, options, arguments FROM $calls c WHERE id = ?";
+
     private final Database database;
     private final String storeId;
 
@@ -43,11 +47,15 @@ public final class Submissions {
         }
     }
 
+    /// A workflow that has continued as new is still known by the call with which it began.
     private static Optional<Stored> known(Sql sql, String id) throws SQLException {
         return sql.first(
-                "SELECT seq, function_id, function_name, priority, placement, unit, options, arguments"
-                        + " FROM $calls WHERE id = ?",
-                row -> new Stored(row.getLong("seq"), Optional.of(Claim.readCall(row))),
+                "SELECT (SELECT value FROM $waits WHERE seq = c.seq AND kind = 'continued') AS began, " + CALL,
+                row -> new Stored(
+                        row.getLong("seq"),
+                        Optional.of(Sql.optional(row, "began")
+                                .map(Continuations::readFirstCall)
+                                .orElse(Claim.readCall(row)))),
                 id);
     }
 
@@ -55,7 +63,8 @@ public final class Submissions {
     ///
     /// @return one whose `earlier` is present, or empty if the id is unknown
     public Optional<Stored> find(String id) {
-        return database.read(sql -> known(sql, id));
+        return database.read(sql -> sql.first(
+                "SELECT " + CALL, row -> new Stored(row.getLong("seq"), Optional.of(Claim.readCall(row))), id));
     }
 
     /// Stores a step unless its id is known. A new step is progress of its parent.
@@ -63,19 +72,22 @@ public final class Submissions {
     /// @return empty if the parent is cancelled, or this is not its current run
     public Optional<Stored> step(RunId parent, NewCall step) {
         // A parent that runs again asks for all its earlier steps, which needs no write.
-        Optional<Stored> known = find(step.id());
-        if (known.isPresent()) {
-            return known;
-        }
+        return database.read(sql -> known(sql, step.id())).or(() -> newStep(parent, step));
+    }
+
+    /// Like [#step], for one that is probably not stored.
+    public Optional<Stored> newStep(RunId parent, NewCall step) {
         return database.run(Database.Mode.BRIEF_TRANSACTION, true, sql -> {
             // This also locks the parent's row, so that a cancellation either sees the step or prevents it.
             int current = sql.update("""
                     UPDATE $queue SET steps = 1, crashes = 0, lost = '', waiting = NULL
                     WHERE seq = ? AND token = ? AND state = 'running' AND cancel = 0
                     """, parent.seq(), parent.token());
-            return current == 0
-                    ? Optional.empty()
-                    : Optional.of(insert(sql, step, OptionalLong.of(parent.seq()), storeId, database.name()));
+            if (current == 0) {
+                return Optional.empty();
+            }
+            History.append(sql, parent, History.Operation.step(Names.stepName(step.id())));
+            return Optional.of(insert(sql, step, OptionalLong.of(parent.seq()), storeId, database.name()));
         });
     }
 }

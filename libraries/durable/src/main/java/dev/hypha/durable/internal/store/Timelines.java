@@ -57,6 +57,26 @@ public final class Timelines {
                 .findFirst();
     }
 
+    /// The messages of a call, the unread ones first.
+    public List<Activity> messages(long seq) {
+        return database.read(sql -> sql.query(
+                """
+                SELECT name, expires, CASE WHEN state = 'open' THEN 'unread' WHEN state = 'next' THEN 'deferred'
+                    ELSE COALESCE((SELECT CASE WHEN value LIKE '{"json":"",%' THEN 'refused' ELSE 'replied' END FROM $waits
+                        WHERE seq = w.seq AND kind = 'reply' AND name = w.name AND value IS NOT NULL), 'read') END AS shown
+                FROM $waits w WHERE seq = ? AND kind = 'message' ORDER BY state, expires DESC LIMIT ?
+                """,
+                row -> new Activity(
+                        "message",
+                        row.getString("name").replace('\n', '/'),
+                        row.getString("shown"),
+                        time(row, "expires"),
+                        time(row, "expires"),
+                        Optional.empty()),
+                seq,
+                ROWS_MAX));
+    }
+
     /// The names of the compensations, in the order in which they would run.
     public List<String> compensations(long parent) {
         return database.read(sql -> Compensations.namesOf(sql, parent)).stream()

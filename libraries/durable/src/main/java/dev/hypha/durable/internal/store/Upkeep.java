@@ -100,7 +100,8 @@ public final class Upkeep {
     /// @return their number
     public int forget(Duration retention) {
         String old = "SELECT seq FROM $outcomes WHERE step = 0 AND state <> 'FAILED' AND ended <= {now} - ?"
-                + " AND CAST(seq AS text) NOT IN (SELECT name FROM $waits WHERE seq = 0)" + " ORDER BY ended LIMIT ? ";
+                + " AND CAST(seq AS text) NOT IN (SELECT CASE WHEN kind = 'undoing' THEN value ELSE name END FROM $waits WHERE seq = 0)"
+                + " ORDER BY ended LIMIT ? ";
         long millis = Millis.of(retention);
         if (!database.read(sql -> sql.exists(old, millis, 1))) {
             return 0;

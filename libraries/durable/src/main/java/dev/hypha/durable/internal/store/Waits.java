@@ -40,14 +40,18 @@ public final class Waits {
         READ,
         /// The call has got an exception instead. While it is a dead letter, another value may replace this one.
         UNREADABLE,
-        /// It looked misspelt to a worker with strict signals, and blocks the call until it is replaced.
+        /// It blocks the call until it is replaced: a saga could not read it, or strict signals found it misspelt.
         DOUBTED,
         /// It was doubted, and sent again.
         CONFIRMED
     }
 
     /// What a call waits for.
-    public record Key(RunId run, Kind kind, String name) {}
+    public record Key(RunId run, Kind kind, String name) {
+        public History.Operation operation() {
+            return new History.Operation(stored(kind), name);
+        }
+    }
 
     /// The state of a wait.
     ///
@@ -84,6 +88,10 @@ public final class Waits {
         if (found.isEmpty() || (found.get().expires().isEmpty() && found.get().isOpen())) {
             begin(key, millis);
             found = read(key).filter(it -> it.expires().isPresent() || !it.isOpen());
+        } else if (found.get().expires().isEmpty()
+                && found.get().state() == State.OPEN
+                && !new History(database).add(key.run(), key.operation(), false)) { // the signal came before its wait
+            return Optional.empty();
         }
         if (found.isEmpty()) {
             return Optional.empty();
@@ -104,25 +112,32 @@ public final class Waits {
         return found.map(it -> new Wait(next, it.value(), it.state()));
     }
 
-    /// The second row is for the timeline.
+    /// The second row is for the timeline, and the third is the entry of the [History].
     private void begin(Key key, long millis) {
         String kind = stored(key.kind());
-        var _ = database.run(
-                Database.Mode.BRIEF_SINGLE,
-                true,
-                sql -> sql.update(
-                        """
-                INSERT INTO $waits (seq, kind, name, expires) SELECT seq, kind, ?, {now} + millis
-                FROM $queue, (SELECT ? AS kind, ? AS millis UNION ALL SELECT ?, 0 WHERE ? = 1) added WHERE {run}
-                ON CONFLICT (seq, kind, name) DO UPDATE SET expires = COALESCE($waits.expires, excluded.expires)
-                """,
-                        key.name(),
-                        kind,
-                        millis,
-                        kind + " began",
-                        key.kind() != Kind.DEADLINE,
-                        key.run().seq(),
-                        key.run().token()));
+        var _ = database.run(Database.Mode.BRIEF_SINGLE, true, sql -> {
+            sql.update(
+                    """
+                    INSERT INTO $waits (seq, kind, name, expires, value)
+                    SELECT seq, kind, name, number, value FROM $queue, (
+                        SELECT ? AS kind, ? AS name, {now} + ? AS number, CAST(NULL AS text) AS value
+                        UNION ALL SELECT ?, ?, {now}, NULL
+                        UNION ALL SELECT 'history', ?, {next token}, CAST({now} AS text)) added
+                    WHERE {run} AND (kind = 'deadline' OR ? = 1)
+                    ON CONFLICT (seq, kind, name) DO UPDATE SET expires = COALESCE($waits.expires, excluded.expires)
+                    """,
+                    kind,
+                    key.name(),
+                    millis,
+                    kind + " began",
+                    key.name(),
+                    key.operation().stored(),
+                    key.run().seq(),
+                    key.run().token(),
+                    key.kind() != Kind.DEADLINE);
+            sql.dialect().tookToken(sql);
+            return true;
+        });
     }
 
     /// Gives an open wait its first event, or closes it. A sender that has locked it began in time, and may win.
@@ -133,14 +148,15 @@ public final class Waits {
         }
         String row = "seq = ? AND kind = ? AND name = ? AND value IS NULL AND state = 'open'";
         if (sql.exists("SELECT 1 FROM $waits WHERE " + row + " {skip}", seq, stored(key.kind()), key.name())) {
-            Optional<String> value = events.isEmpty()
+            Optional<Inbox.Taken> message = events.isEmpty() || key.kind() == Kind.FIRST
                     ? Optional.empty()
-                    : key.kind() == Kind.FIRST
-                            ? Inbox.first(sql, seq, events, expires).map(Json::write)
-                            : Inbox.take(sql, seq, events.getFirst().name(), expires);
+                    : Inbox.take(sql, seq, events.getFirst().name(), expires);
+            Optional<String> value = key.kind() == Kind.FIRST
+                    ? FirstEvent.among(sql, seq, events, expires).map(Json::write)
+                    : message.map(Inbox.Taken::json);
             if (value.isPresent()) {
                 sql.update("UPDATE $waits SET value = ? WHERE " + row, value, seq, stored(key.kind()), key.name());
-                Inbox.noteArrival(sql, seq, key.kind(), key.name());
+                Inbox.noteArrival(sql, seq, key.kind(), key.name(), message.map(Inbox.Taken::name));
             } else if (expires <= now) {
                 sql.update("UPDATE $waits SET state = 'over' WHERE " + row, seq, stored(key.kind()), key.name());
             }

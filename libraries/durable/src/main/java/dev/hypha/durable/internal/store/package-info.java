@@ -12,7 +12,7 @@
 /// | `ready` | a worker may claim it when it is due; with `waiting`, it is a parked parent |
 /// | `alone` | like `ready`, but two workers have crashed with it; an `owner` is making room for it |
 /// | `running` | its `owner` runs it, and may write as long as the `token` is the same |
-/// | `dead` | it has failed and has an outcome, but still holds its ordered key |
+/// | `dead` | it has an outcome, but holds its ordered key: as a dead letter, or until its work is undone |
 ///
 /// The table `waits` has all else that belongs to a call. New kinds of rows need no migration, so releases can share a
 /// store, and an upgrade needs no right to change tables. A kind keeps its form; another form is a new kind.
@@ -24,7 +24,14 @@
 /// | `message` | its topic and key | `Inbox` |
 /// | `answer`, `failure`, `submitter` | a question; the number of a step; that of a parent | `Answers` |
 /// | `watcher`, `blocked` | the number of a parent; that of a lease | `Parking` |
-/// | `compensation`, `final`, `stopping` | its name; none; the number of a parent | `Compensations` |
+/// | `compensation`, `final` | its name; none | `Compensations` |
+/// | `undoing`, `stopping` | the number of a workflow | `Undoing` |
+/// | `history` | the kind and name of an operation; `expires` is its position, and `value` its time | `History` |
+/// | `closed`, `unread` | none | `Inbox` |
+/// | `reply` | that of its message | `Replies` |
+/// | `published` | that of the value | `PublishedValues` |
+/// | `continued`, `keys` | none | `Continuations`, `MessageKeys` |
+/// | `successor` | the number of the call before it | `Successors` |
 @NullMarked
 package dev.hypha.durable.internal.store;
 

@@ -6,6 +6,7 @@ import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.store.Answers;
 import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.History;
 import dev.hypha.durable.internal.store.Submissions;
 import dev.hypha.durable.internal.store.Transaction;
 import dev.hypha.spi.StableHash;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,9 @@ public final class Journal {
 
     /// Those of the pending answers that another run of this attempt might not get again.
     private final List<Answers.Entry> changeable = new ArrayList<>();
+
+    /// Those that were written in a transaction of the application, which may roll back.
+    private final List<Answers.Entry> unconfirmed = new ArrayList<>();
 
     private final FailedCalls failedCalls = new FailedCalls();
     private @Nullable Map<String, Answers.Entry> earlier;
@@ -72,6 +77,11 @@ public final class Journal {
         }
     }
 
+    /// Whether earlier runs have got answers that this one has not recalled.
+    synchronized boolean hasAnswersAhead() {
+        return earlier != null && !earlier.isEmpty();
+    }
+
     /// Remembers an answer until it is stored.
     ///
     /// @param mayChange false if asking again gives the same answer
@@ -100,16 +110,42 @@ public final class Journal {
     }
 
     synchronized boolean isStored() {
-        return pending.isEmpty();
+        return pending.isEmpty() && unconfirmed.isEmpty();
     }
 
     synchronized void store() throws InterruptedException {
+        confirm();
         if (!pending.isEmpty()) {
             var _ = parent.insisting(store ->
                     Optional.of(store).filter(_ -> store.answers().add(run.runId(), pending)));
             pending.clear();
             changeable.clear();
         }
+    }
+
+    private void confirm() throws InterruptedException {
+        if (unconfirmed.isEmpty()) {
+            return;
+        }
+        parent.change(store -> {
+            try {
+                return store.answers().has(unconfirmed.getLast())
+                        || store.answers().add(run.runId(), unconfirmed);
+            } catch (DurableException e) {
+                if (!Errors.isLocked(e)) {
+                    throw e;
+                }
+                // The function's own transaction is still open. Provisional answers have other rows than it has locked.
+                return store.answers()
+                        .add(
+                                run.runId(),
+                                unconfirmed.stream()
+                                        .filter(each -> each.kind().equals("answer"))
+                                        .map(Answers.Entry::provisional)
+                                        .toList());
+            }
+        });
+        unconfirmed.clear();
     }
 
     /// Also stores which failures the function has seen, so that a retry does not erase them.
@@ -143,6 +179,9 @@ public final class Journal {
                 earlier = joined.get().store().answers().of(run.runId().seq());
             }
             Optional<Answer> known = recall(question);
+            if (changes) {
+                var _ = parent.history().pass(History.Operation.request(question), joined);
+            }
             Answer answer = known.isPresent() ? known.get() : carryOut(question, changes, joined, request);
             if (joined.isEmpty()) {
                 if (pending.size() >= PENDING_MAX) {
@@ -163,6 +202,7 @@ public final class Journal {
     /// A cancelled function may still clean up. One that continues elsewhere must change nothing.
     private <T> T askUnstored(boolean changes, Optional<Transaction> joined, Function<Transaction, T> request) {
         if (changes && run.isHandedBack()) {
+            parent.swallowedStops().count();
             throw new Suspension(run.claim().id());
         }
         return request.apply(
@@ -174,21 +214,43 @@ public final class Journal {
             throws InterruptedException {
         if (changes) {
             parent.beforeNewChange();
+            if (joined.isEmpty()) {
+                confirm();
+            } else if (!unconfirmed.isEmpty() && !joined.get().store().answers().has(unconfirmed.getLast())) {
+                pending.addAll(0, unconfirmed);
+                unconfirmed.clear();
+            }
         }
+        Consumer<History> entry = changes ? entryOf(question, joined.isPresent()) : _ -> {};
         Function<Transaction, Answer> work =
-                in -> changes ? change(question, in, request) : Answer.of(request.apply(in));
+                in -> changes ? change(question, in, request, entry) : Answer.of(request.apply(in));
         Answer answer = joined.isPresent()
                 ? orRefusal(() -> work.apply(joined.get()))
                 : parent.insisting(store -> Optional.of(
                         orRefusal(() -> changes ? atomically(store, work) : work.apply(Transaction.none(store)))));
         if (changes && answer.refusal().isEmpty()) {
+            if (joined.isPresent()) {
+                unconfirmed.addAll(failures.values());
+                unconfirmed.addAll(pending);
+            } else {
+                changeable.clear();
+            }
             pending.clear();
             failures.clear();
-            changeable.clear();
         } else {
             keep(question, answer, true);
         }
         return answer;
+    }
+
+    /// Writes the entry of a new change. One that was rolled back is new in each run, and so no sign of changed code.
+    private Consumer<History> entryOf(String question, boolean isJoined) throws InterruptedException {
+        History.Operation request = History.Operation.request(question);
+        if (isJoined) {
+            return parent.history().isInPast() ? _ -> {} : history -> history.addByTime(run.runId(), request);
+        }
+        boolean isAside = !parent.history().appends(request);
+        return history -> history.add(run.runId(), request, isAside);
     }
 
     private static Answer orRefusal(Supplier<Answer> work) {
@@ -210,8 +272,9 @@ public final class Journal {
         return answer;
     }
 
-    private Answer change(String question, Transaction in, Function<Transaction, ?> request) {
+    private Answer change(String question, Transaction in, Function<Transaction, ?> request, Consumer<History> entry) {
         Object value = request.apply(in);
+        entry.accept(in.store().history());
         Answer answer = Answer.of(value);
         List<Answers.Entry> entries = new ArrayList<>(pending);
         entries.addAll(failures.values());

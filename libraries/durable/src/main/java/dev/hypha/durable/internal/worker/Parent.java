@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// What all operations of a function on its own durable call have in common: they outlast an outage of the store, may
 /// let it leave memory, and keep it from going on when it is stopped. Thread safe.
@@ -35,6 +36,9 @@ public final class Parent {
     private final Runs runs;
     private final Steps steps;
     private final Journal journal;
+    private final SwallowedStops swallowedStops;
+    private final HistoryCursor history;
+    private final Publisher published = new Publisher(this);
     private final Set<String> used = ConcurrentHashMap.newKeySet();
     private final AtomicLong heldBytes = new AtomicLong(BARE_BYTES);
     private final AtomicLong resultBytes = new AtomicLong();
@@ -43,11 +47,16 @@ public final class Parent {
     /// When `within` ends, by the store's clock.
     private volatile OptionalLong deadline = OptionalLong.empty();
 
+    /// The signal whose exception the function has got, unless it has acted since.
+    private volatile Optional<SagaGuard.BadSignal> badSignal = Optional.empty();
+
     Parent(Run run, Runs runs) {
         this.run = run;
         this.runs = runs;
         this.steps = new Steps(this, run);
         this.journal = new Journal(this, run);
+        this.swallowedStops = new SwallowedStops(run);
+        this.history = new HistoryCursor(this, run);
         holds(run.claim().call().arguments().size());
     }
 
@@ -65,6 +74,38 @@ public final class Parent {
 
     public Journal journal() {
         return journal;
+    }
+
+    SwallowedStops swallowedStops() {
+        return swallowedStops;
+    }
+
+    long storeTime() {
+        return runs.storeTime();
+    }
+
+    HistoryCursor history() {
+        return history;
+    }
+
+    public Publisher published() {
+        return published;
+    }
+
+    public boolean patched(String name) throws InterruptedException {
+        return history.patched(name);
+    }
+
+    boolean hasNamedOperations() {
+        return !used.isEmpty();
+    }
+
+    Optional<SagaGuard.BadSignal> badSignal() {
+        return badSignal;
+    }
+
+    void couldNotRead(SagaGuard.BadSignal signal) {
+        badSignal = Optional.of(signal);
     }
 
     private void holds(long encodedBytes) {
@@ -85,6 +126,8 @@ public final class Parent {
     /// Begins an operation that has a name.
     void begin(String kind, String name) throws InterruptedException {
         requireRepeatable("the " + kind + " '" + name + "'");
+        run.throwIfStopped();
+        badSignal = Optional.empty();
         if (!used.add(kind + " " + Names.text("the name of a " + kind, name))) {
             throw new DurableException(
                     DurableException.Kind.INVALID,
@@ -130,6 +173,7 @@ public final class Parent {
 
     /// Precedes a request that changes the store, and that no earlier run has made.
     void beforeNewChange() throws InterruptedException {
+        badSignal = Optional.empty();
         if (run.replay().onlyAwaitsCancel()) { // an interrupt would let the request pass as a cleanup
             throw suspend(new Report.Failed(run.runId(), new Failure.Cancelled(true, false), OptionalLong.empty()));
         }
@@ -152,7 +196,7 @@ public final class Parent {
         return suspend(new Report.Blocked(run.runId(), new Failure.Incompatible(Errors.BLOCKED, why, true)));
     }
 
-    private Error suspend(Report report) throws InterruptedException {
+    Error suspend(Report report) throws InterruptedException {
         run.suspend(report);
         run.throwIfStopped();
         return new Suspension(run.claim().id());
@@ -186,6 +230,13 @@ public final class Parent {
                 }
             }
         }
+    }
+
+    /// Repeats a write until the store answers.
+    ///
+    /// @param accepted returns false if the store refuses this run
+    void change(Predicate<DurableStore> accepted) throws InterruptedException {
+        var _ = insisting(store -> Optional.of(store).filter(accepted));
     }
 
     private void pauseForOutage() throws InterruptedException {

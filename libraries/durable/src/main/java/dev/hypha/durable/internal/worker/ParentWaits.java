@@ -2,6 +2,8 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.Event;
+import dev.hypha.durable.Message;
+import dev.hypha.durable.internal.data.Answer;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.Millis;
@@ -17,7 +19,7 @@ import java.util.Optional;
 public record ParentWaits(Parent parent, Run run) {
     public void sleep(String name, Duration duration) throws InterruptedException {
         parent.begin("sleep", name);
-        var _ = untilOver(key(Waits.Kind.SLEEP, name), duration, List.of(), "sleeps in '" + name + "'");
+        var _ = untilOver(reach(Waits.Kind.SLEEP, name), duration, List.of(), "sleeps in '" + name + "'");
         parent.done();
     }
 
@@ -26,16 +28,49 @@ public record ParentWaits(Parent parent, Run run) {
     /// @param topic the messages of which the next becomes the signal's value
     public <T> Optional<T> await(String name, Optional<String> topic, Class<T> type, Duration timeout)
             throws InterruptedException {
+        return await(name, topic, type, timeout, false);
+    }
+
+    /// Waits for a message that can be answered. Those of another type are refused.
+    public <T> Optional<Message<T>> nextMessage(String name, String topic, Class<T> type, Duration timeout)
+            throws InterruptedException {
+        Optional<T> value = await(name, Optional.of(topic), type, timeout, true);
+        Waits.Key wait = key(Waits.Kind.SIGNAL, name);
+        return value.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ReceivedMessage<>(parent, wait, messageKey(wait), value.get()));
+    }
+
+    private String messageKey(Waits.Key wait) throws InterruptedException {
+        return parent.insisting(store -> Optional.of(store.replies().keyOf(wait).orElse("")));
+    }
+
+    public boolean closeInbox() throws InterruptedException {
+        parent.requireRepeatable("closeInbox");
+        run.throwIfStopped();
+        // The text is part of the format.
+        return parent.journal()
+                .ask(
+                        "the closing of the inbox",
+                        Boolean.class,
+                        true,
+                        Optional.empty(),
+                        in -> in.store().inbox().close(run.runId().seq()));
+    }
+
+    private <T> Optional<T> await(
+            String name, Optional<String> topic, Class<T> type, Duration timeout, boolean refusesUnreadable)
+            throws InterruptedException {
         List<Event> events = topic.map(Event::message).stream().toList();
         parent.begin("signal", name);
-        Waits.Key key = key(Waits.Kind.SIGNAL, name);
+        Waits.Key key = reach(Waits.Kind.SIGNAL, name);
         String reason =
                 topic.map(it -> "awaits a message of '" + it + "' as '").orElse("awaits the signal '") + name + "'";
         Waits.Wait wait;
         Optional<T> value;
         do {
             wait = untilOver(key, timeout, events, reason);
-            value = wait.over() ? Optional.empty() : read(key, wait, type);
+            value = wait.over() ? Optional.empty() : read(key, wait, type, refusesUnreadable);
         } while (value.isEmpty() && !wait.over());
         parent.done();
         return value;
@@ -45,7 +80,10 @@ public record ParentWaits(Parent parent, Run run) {
         events.forEach(each -> Names.text("the name of an event", each.name()));
         parent.begin("wait", name);
         Optional<Event> first = untilOver(
-                        key(Waits.Kind.FIRST, name), timeout, events, "awaits in '" + name + "' the first of " + events)
+                        reach(Waits.Kind.FIRST, name),
+                        timeout,
+                        events,
+                        "awaits in '" + name + "' the first of " + events)
                 .value()
                 .map(json -> Json.read(json, Event.class));
         if (first.isPresent() && !events.contains(first.get())) {
@@ -62,6 +100,12 @@ public record ParentWaits(Parent parent, Run run) {
                 store -> store.waits().check(key(Waits.Kind.DEADLINE, question), Millis.of(timeout), List.of()));
     }
 
+    private Waits.Key reach(Waits.Kind kind, String name) throws InterruptedException {
+        Waits.Key key = key(kind, name);
+        var _ = parent.history().reach(key.operation());
+        return key;
+    }
+
     private Waits.Key key(Waits.Kind kind, String name) {
         return new Waits.Key(run.runId(), kind, name);
     }
@@ -76,6 +120,7 @@ public record ParentWaits(Parent parent, Run run) {
             if (wait.over() || wait.value().isPresent()) {
                 return wait;
             }
+            parent.published().store();
             List<String> signals =
                     key.kind() == Waits.Kind.SIGNAL ? List.of(key.name()) : names(events, Event.Kind.SIGNAL);
             parent.await(
@@ -99,8 +144,9 @@ public record ParentWaits(Parent parent, Run run) {
                 .toList();
     }
 
-    /// Returns empty if the signal was replaced meanwhile.
-    private <T> Optional<T> read(Waits.Key key, Waits.Wait wait, Class<T> type) throws InterruptedException {
+    /// Returns empty if the signal was replaced meanwhile, or is refused.
+    private <T> Optional<T> read(Waits.Key key, Waits.Wait wait, Class<T> type, boolean refusesUnreadable)
+            throws InterruptedException {
         String json = wait.value().orElseThrow();
         parent.hasRead(json.length());
         T value;
@@ -111,11 +157,17 @@ public record ParentWaits(Parent parent, Run run) {
                 throw parent.block("the signal '" + key.name() + "', which an earlier run has read, is no "
                         + type.getName() + " any more. Deploy code that can read it");
             }
-            var _ = mark(key, wait, Waits.State.UNREADABLE);
-            throw unreadable(key, type, String.valueOf(e.getMessage()));
+            if (refusesUnreadable) {
+                DurableException refusal = ReceivedMessage.refusal(
+                        run, messageKey(key), "it is no " + type.getName() + ". Send the right value under a new key");
+                parent.change(store -> store.replies().skip(key, Answer.refusing(refusal)));
+                run.warnings().refused(refusal);
+                return Optional.empty();
+            }
+            throw unreadable(key, wait, type, String.valueOf(e.getMessage()));
         }
         if (wait.state() == Waits.State.UNREADABLE) {
-            throw unreadable(key, type, "an earlier run could not read it");
+            throw unreadable(key, wait, type, "an earlier run could not read it");
         }
         boolean isSettled = wait.state() == Waits.State.READ || wait.state() == Waits.State.CONFIRMED;
         Optional<String> doubt = isSettled ? Optional.empty() : Signals.misspelling(json, value);
@@ -135,8 +187,19 @@ public record ParentWaits(Parent parent, Run run) {
         return parent.insisting(store -> Optional.of(store.waits().mark(key, wait, state)));
     }
 
-    private static DurableException unreadable(Waits.Key key, Class<?> type, String why) {
-        return Errors.badValue("the signal '" + key.name() + "' is no " + type.getName() + ": " + why
+    /// The function may catch this. If it lets it escape, the [SagaGuard] decides.
+    private DurableException unreadable(Waits.Key key, Waits.Wait wait, Class<?> type, String why)
+            throws InterruptedException {
+        var signal = new SagaGuard.BadSignal(
+                key,
+                new Waits.Wait(wait.expires(), wait.value(), Waits.State.UNREADABLE),
+                Signals.named(key.name()) + " is no " + type.getName() + ": " + why);
+        if (wait.state() == Waits.State.DOUBTED) {
+            throw parent.block(signal.advice());
+        }
+        var _ = mark(key, wait, Waits.State.UNREADABLE);
+        parent.couldNotRead(signal);
+        return Errors.badValue(signal.problem()
                 + ". When the call has failed, send the signal again with the right value, and retry the call");
     }
 }

@@ -59,6 +59,7 @@ final class Recorder {
         Set<Long> notStarted = new HashSet<>();
         boolean requeued = false;
         while (fillBatch()) {
+            batch.replaceAll(each -> SagaGuard.check(store, each));
             List<Report> reports = batch.stream().map(Runs.Ended::report).toList();
             if (reports.stream()
                     .anyMatch(each -> each instanceof Report.Retried || each instanceof Report.HandedBack)) {
@@ -69,10 +70,11 @@ final class Recorder {
                             each.run().checkpointHash().isPresent() && !(each.report() instanceof Report.Succeeded))) {
                 recordNotes(store); // the next run needs the last checkpoint
             }
-            batch.forEach(each -> recordEscaped(store, each));
+            batch.forEach(each -> recordBeforeOutcome(store, each));
             Reports.Recorded recorded = store.reports().record(reports);
             requeued |= !recorded.madeWork().isEmpty();
             Map<String, List<Long>> byOrigin = new HashMap<>();
+            List<Long> workflows = new ArrayList<>();
             for (Runs.Ended each : batch) {
                 Claim claim = each.run().claim();
                 if (recorded.postponed().contains(claim.run())) {
@@ -92,15 +94,37 @@ final class Recorder {
                 if (each.report() instanceof Report.Succeeded || each.report() instanceof Report.Failed) {
                     byOrigin.computeIfAbsent(claim.origin(), _ -> new ArrayList<>())
                             .add(claim.run().seq());
+                    if (each.run().notices() > 0
+                            || each.run()
+                                    .parentIfUsed()
+                                    .filter(Parent::hasNamedOperations)
+                                    .isPresent()) {
+                        workflows.add(claim.run().seq());
+                    }
                 }
             }
             batch.clear();
             byOrigin.forEach(context.cluster()::ended);
+            RunWarnings.checkUnread(
+                    store, workflows.stream().mapToLong(Long::longValue).toArray());
         }
         return new Effects(freedKeys, requeued, ran, notStarted);
     }
 
-    /// Precedes the report, after which an operator may retry the call.
+    /// Precedes the report, after which the store refuses the run, and an operator may retry the call.
+    private static void recordBeforeOutcome(DurableStore store, Runs.Ended ended) {
+        try {
+            if (ended.report() instanceof Report.Succeeded) {
+                ended.run().parentIfUsed().ifPresent(it -> it.published().storeAtEnd(store));
+            }
+            recordEscaped(store, ended);
+        } catch (DurableException e) {
+            if (!Errors.isLocked(e)) { // a transaction that the function has left open must not stop the worker
+                throw e;
+            }
+        }
+    }
+
     private static void recordEscaped(DurableStore store, Runs.Ended ended) {
         if (!(ended.report() instanceof Report.Failed failed && failed.failure() instanceof Failure.Threw threw)) {
             return;
@@ -108,13 +132,7 @@ final class Recorder {
         List<Answers.Entry> escaped = ended.run().parent().journal().failedCalls().escapedIn(threw.thrown()).stream()
                 .map(question -> Answers.Entry.escaped(failed.run(), question))
                 .toList();
-        try {
-            boolean unusedCurrent = escaped.isEmpty() || store.answers().add(failed.run(), escaped);
-        } catch (DurableException e) {
-            if (!Errors.isLocked(e)) { // a transaction that the function has left open must not stop the worker
-                throw e;
-            }
-        }
+        boolean unusedCurrent = escaped.isEmpty() || store.answers().add(failed.run(), escaped);
     }
 
     /// Lets the next turn record the reports whose rows are no longer locked.
@@ -156,6 +174,7 @@ final class Recorder {
                     case Report.HandedBack _ -> "handed_back";
                     case Report.Parked _ -> runs.isRetired() ? "handed_back" : "parked";
                     case Report.Blocked _ -> "blocked";
+                    case Report.Continued _ -> "continued";
                 };
         counts.merge(outcome, 1L, Long::sum);
         Claim claim = ended.run().claim();

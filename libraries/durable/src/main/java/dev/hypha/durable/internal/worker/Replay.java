@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// The way of a woken parent back to the wait in which it was parked. Thread safe.
 ///
@@ -72,6 +73,14 @@ final class Replay {
     /// Whether a wait is the one that ends the replay.
     boolean endsIn(String reason) {
         return !isOver() && parkedIn.filter(it -> Wake.hasReason(it, reason)).isPresent();
+    }
+
+    /// Whether the function has yet to reach the wait of its own code in which it was parked.
+    boolean isBeforeItsWait() {
+        return !isOver()
+                && parkedIn.filter(it ->
+                                Stream.of("sleeps ", "awaits ", "waits for '").anyMatch(it::startsWith))
+                        .isPresent();
     }
 
     /// Notes that the function is where it was, or does something new.

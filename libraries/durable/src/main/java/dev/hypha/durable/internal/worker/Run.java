@@ -119,6 +119,10 @@ public final class Run implements StoredRun {
         return parent;
     }
 
+    synchronized Optional<Parent> parentIfUsed() {
+        return Optional.ofNullable(parent);
+    }
+
     RunWarnings warnings() {
         return runs.warnings();
     }
@@ -128,7 +132,7 @@ public final class Run implements StoredRun {
     }
 
     /// The call of a run that has started.
-    Call<?> call() {
+    public Call<?> call() {
         return Objects.requireNonNull(call);
     }
 
@@ -223,7 +227,7 @@ public final class Run implements StoredRun {
     }
 
     void suspend(Report report) {
-        request(Stop.SUSPEND, Optional.of(report));
+        request(report instanceof Report.Continued ? Stop.PARK : Stop.SUSPEND, Optional.of(report));
     }
 
     /// Ends the run at the deadline of an earlier one, by the store's clock.
@@ -325,7 +329,9 @@ public final class Run implements StoredRun {
     void throwIfStopped() throws InterruptedException {
         if (!isStopped()) {
             return;
-        } else if (stop == Stop.SUSPEND || stop == Stop.PARK) {
+        }
+        parent().swallowedStops().count();
+        if (stop == Stop.SUSPEND || stop == Stop.PARK) {
             throw new Suspension(claim.id());
         }
         // The exception stands for the interrupt, which would also hit the function's cleanup.
@@ -398,6 +404,10 @@ public final class Run implements StoredRun {
                 runs.freeSlots(1);
             }
         }
+    }
+
+    synchronized boolean waitsForCall() {
+        return waits.stream().anyMatch(each -> !Wake.read(each).calls().isEmpty());
     }
 
     synchronized boolean hasSlot() {

@@ -2,11 +2,16 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.Call;
 import dev.hypha.ThrowableData;
+import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOptions;
 import dev.hypha.durable.internal.store.Claim;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.History;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.NeedResources;
+import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.NodeLog;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -74,6 +79,66 @@ final class RunWarnings {
                 claim.call().kind().function(),
                 signal,
                 doubt);
+    }
+
+    void addedInPast(Claim claim, History.Operation added, History.Operation newest) {
+        String function = claim.call().kind().function();
+        if (reported.add("added " + added.kind() + " " + claim.call().kind().unit() + " of " + function)) {
+            LOG.warn(
+                    "HYP-DUR-028 the workflow '{}' of {} runs {} at a place that it had passed: its history goes on to {}. If new code must not apply to the past, put it under Durable.patched",
+                    claim.id(),
+                    function,
+                    added,
+                    newest);
+        }
+    }
+
+    /// Warns of the messages that some ended calls have not read.
+    static void checkUnread(DurableStore store, long[] ended) {
+        if (ended.length > 0) {
+            store.inbox()
+                    .claimUnread(ended)
+                    .forEach(it -> LOG.warn(
+                            "HYP-DUR-029 the durable call '{}' has ended with unread messages: {}, such as of the topic '{}'. 'hypha durable timeline' lists them. To end only with an empty inbox, use Durable.closeInbox",
+                            it.id(),
+                            it.count(),
+                            it.topic()));
+        }
+    }
+
+    void refused(DurableException refusal) {
+        LOG.warn("{}", refusal.getMessage());
+    }
+
+    void slotsAreStuck(Set<String> functions, Duration time) {
+        if (reported.add("slots of " + functions)) {
+            LOG.warn(
+                    "HYP-DUR-031 calls of {} have held all {} slots of node {} for {}, while workflows need one to go on. If they are blocked on a lock that a waiting workflow holds, no durable call runs here again: replace the lock by Limit.running(1). Otherwise raise durable.concurrency",
+                    functions,
+                    context.concurrency(),
+                    context.node(),
+                    Durations.text(time));
+        }
+    }
+
+    void swallowsStops(Claim claim) {
+        String function = claim.call().kind().function();
+        if (reported.add("stops of " + function)) {
+            LOG.warn(
+                    "HYP-DUR-032 the workflow '{}' of {} was asked to stop, but keeps catching that and going on. Let InterruptedException and errors escape; catch CallFailedException instead",
+                    claim.id(),
+                    function);
+        }
+    }
+
+    void joinedElsewhere(Claim claim) {
+        String function = claim.call().kind().function();
+        if (reported.add("threads of " + function)) {
+            LOG.warn(
+                    "HYP-DUR-033 the workflow '{}' of {} waits for a step on another thread. Which thread ends first is not stored, so a later run may decide otherwise; use Durable.awaitFirst",
+                    claim.id(),
+                    function);
+        }
     }
 
     /// Names the classes whose own fields are about to be stored, but never a value.

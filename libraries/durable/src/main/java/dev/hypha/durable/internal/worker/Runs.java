@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ final class Runs {
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile long storeTime;
     private volatile long firstStoreTime = Millis.MAX;
+    private final AtomicBoolean slotWasFreed = new AtomicBoolean();
     private volatile boolean collecting;
     private volatile boolean retired;
     private volatile boolean stopped;
@@ -116,6 +118,14 @@ final class Runs {
         return slots.availablePermits() > 0;
     }
 
+    boolean takeSlotWasFreed() {
+        return slotWasFreed.getAndSet(false);
+    }
+
+    boolean isSlotAwaited() {
+        return slots.hasQueuedThreads();
+    }
+
     boolean takeAllSlots() {
         return slots.tryAcquire(context.concurrency());
     }
@@ -131,6 +141,9 @@ final class Runs {
 
     /// Returns the slots of a run.
     void freeSlots(int count) {
+        if (count > 0) {
+            slotWasFreed.lazySet(true);
+        }
         slots.release(count);
         if (!collecting || isIdle()) {
             alarm.ring();

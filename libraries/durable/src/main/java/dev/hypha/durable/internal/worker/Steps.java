@@ -6,12 +6,17 @@ import dev.hypha.Call;
 import dev.hypha.Outcome;
 import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Millis;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.StoredOptions;
+import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.CallRow;
 import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.History;
+import dev.hypha.durable.internal.store.Report;
 import dev.hypha.durable.internal.store.Submissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,17 +25,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// The steps and compensations of one run. Thread safe.
 public final class Steps {
+    /// No notice comes when a compensation begins, or stops being a dead letter.
+    private static final long UNDOING_PAUSE_MILLIS = 1_000;
+
     private final Parent parent;
     private final Run run;
     private final Map<String, Long> numbers = new ConcurrentHashMap<>();
     private final AtomicLong newest = new AtomicLong();
 
+    private final AtomicBoolean refusesCancel = new AtomicBoolean();
     private final SeenFailures failed = new SeenFailures();
 
     Steps(Parent parent, Run run) {
@@ -65,8 +76,10 @@ public final class Steps {
         }
         parent.begin("step", name);
         parent.journal().storeBeforeChange();
-        Submissions.Stored stored =
-                parent.insisting(store -> store.submissions().step(run.runId(), step));
+        boolean isNew = parent.history().reach(History.Operation.step(name)) == HistoryCursor.Known.NEW;
+        Submissions.Stored stored = parent.insisting(store -> isNew
+                ? store.submissions().newStep(run.runId(), step)
+                : store.submissions().step(run.runId(), step));
         if (stored.earlier().isEmpty()) {
             run.replay().end();
         } else {
@@ -87,18 +100,67 @@ public final class Steps {
 
     public void compensate(String name, NewCall call) throws InterruptedException {
         parent.begin("compensation", name);
+        var _ = parent.history().reach(History.Operation.compensation(name));
         change(store -> store.compensations().add(run.runId(), name, call));
+    }
+
+    public void withdraw(String name) throws InterruptedException {
+        parent.begin("withdrawal", name);
+        if (!parent.insisting(
+                store -> Optional.of(store.compensations().has(run.runId().seq(), name)))) {
+            throw parent.block("it withdraws the compensation '" + name
+                    + "', but has none of that name. Deploy code that gives the name of Durable.compensate");
+        }
+        boolean isStored = parent.history().reach(History.Operation.withdrawal(name)) == HistoryCursor.Known.STORED;
+        change(store -> isStored || store.compensations().withdraw(run.runId(), name));
+    }
+
+    /// Waits until nothing below the workflow is unfinished, and ends the run.
+    ///
+    /// @param watch lets the end of a call give this run a notice, and returns what ends that
+    public Error continueAsNew(EncodedCall next, Function<Long, Runnable> watch) throws InterruptedException {
+        String reason = "awaits the end of its steps and their compensations, to continue as new";
+        parent.requireRepeatable("continueAsNew");
+        parent.begin("continueAsNew");
+        parent.enterWait(reason);
+        parent.published().store();
+        while (true) {
+            long seen = run.notices();
+            OptionalLong unfinished = parent.insisting(store ->
+                    Optional.of(store.undoing().unfinishedBelow(run.runId().seq())));
+            if (unfinished.isEmpty()) {
+                return parent.suspend(new Report.Continued(run.runId(), next));
+            }
+            parent.journal().store();
+            List<Long> live =
+                    parent.insisting(store -> Optional.of(store.queries().unfinished(List.of(unfinished.getAsLong()))));
+            long until = live.isEmpty() ? parent.storeTime() + UNDOING_PAUSE_MILLIS : Millis.MAX;
+            List<Runnable> watches = live.stream().map(watch).toList();
+            try {
+                parent.await(reason, Wake.of(until, List.of(), List.of(), live), seen);
+            } finally {
+                watches.forEach(Runnable::run);
+            }
+        }
+    }
+
+    /// Notes that another thread than the function's waits for a step.
+    public void joinedElsewhere() {
+        run.warnings().joinedElsewhere(run.claim());
     }
 
     public void refuseCancel() throws InterruptedException {
         parent.requireRepeatable("refuseCancel");
         parent.begin("refuseCancel");
+        if (!refusesCancel.getAndSet(true)) {
+            var _ = parent.history().reach(History.Operation.REFUSE_CANCEL);
+        }
         change(store -> store.compensations().refuseCancel(run.runId()));
     }
 
     private void change(Predicate<DurableStore> accepted) throws InterruptedException {
         parent.journal().storeBeforeChange();
-        var _ = parent.insisting(store -> Optional.of(store).filter(accepted));
+        parent.change(accepted);
         parent.done();
     }
 
@@ -111,9 +173,13 @@ public final class Steps {
                 .filter(at -> rows.get(at).parent().isEmpty())
                 .max()
                 .orElse(0);
-        StringBuilder text = new StringBuilder(
-                rows.get(root).submitted() + "\n" + rows.get(root).id());
-        rows.stream().skip(root + 1L).forEach(each -> text.append('\n').append(Names.stepName(each.id())));
+        StringBuilder text = new StringBuilder(rows.get(root).submitted() + "\n"
+                + Names.submittedId(rows.get(root).id()));
+        for (CallRow step : rows.subList(root + 1, rows.size())) {
+            long continued =
+                    parent.insisting(store -> Optional.of(store.continuations().count(step.seq())));
+            text.append('\n').append(Names.stepName(step.id())).append(continued == 0 ? "" : "\t" + continued);
+        }
         return UUID.nameUUIDFromBytes(text.toString().getBytes(UTF_8)).toString();
     }
 

@@ -37,7 +37,7 @@ final class Sweeper {
             found = page.found();
         }
         if (compensations.isPresent()) {
-            Parking.Swept page = store.compensations().sweep(compensations.getAsLong());
+            Parking.Swept page = store.undoing().sweep(compensations.getAsLong());
             compensations = page.next();
             found |= page.found();
         }

@@ -67,7 +67,8 @@ final class UpkeepLoop {
         int released = attempt(() -> recover(upkeep))
                 + attempt(() -> store.schedules().fire(damage::failed))
                 + attempt(upkeep::expire)
-                + attempt(store.compensations()::beginStopped)
+                + attempt(store.undoing()::advanceWaiting)
+                + attempt(() -> store.successors().startDue(damage::failed))
                 + attempt(() -> sweeper.turn(store) ? 1 : 0);
         if (released > 0) {
             context.cluster().wakeAll();
@@ -77,6 +78,7 @@ final class UpkeepLoop {
             long began = System.nanoTime();
             countAt = began + COUNT_PERIOD_NANOS;
             var _ = attempt(() -> {
+                RunWarnings.checkUnread(store, store.inbox().endedWithNotices());
                 upkeep.tidy();
                 deadLetters = store.queries().deadLetters();
                 checkLimits(store.limits());

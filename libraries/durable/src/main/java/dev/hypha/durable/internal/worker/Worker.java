@@ -58,6 +58,7 @@ public final class Worker {
     private final UpkeepLoop upkeep;
     private final Recorder recorder;
     private final Claimer claimer;
+    private final StuckSlots stuckSlots;
     private final TroubleLog trouble;
     private final CountDownLatch left = new CountDownLatch(1);
 
@@ -84,6 +85,7 @@ public final class Worker {
         this.upkeep = new UpkeepLoop(context, leases);
         this.recorder = new Recorder(context, runs);
         this.claimer = new Claimer(context, runs, leases, recorder);
+        this.stuckSlots = new StuckSlots(runs);
         this.trouble = new TroubleLog(context.node());
     }
 
@@ -250,6 +252,7 @@ public final class Worker {
         }
         oldestDueSeconds = look.oldestDue().toSeconds();
         runs.fireTimers(look.now());
+        stuckSlots.look(look.now());
         runs.budget().trim(lookedAt).forEach(Parent::park);
         for (long first : look.queues().values()) {
             if (first > look.now()) {

@@ -1,0 +1,90 @@
+package dev.hypha.durable.internal;
+
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Answer;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.store.Inbox;
+import dev.hypha.durable.internal.store.Replies;
+import dev.hypha.durable.internal.worker.Parent;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// Sends a message, and waits for its reply. It polls, because sender and worker may share nothing but the store.
+record ReplyWait(Requester requester, String id, Inbox.Sent message) {
+    private static final long PAUSE_MIN_NANOS = Duration.ofMillis(3).toNanos();
+    private static final long PAUSE_MAX_NANOS = Duration.ofMillis(250).toNanos();
+
+    /// Returns the JSON of the reply, or empty if none came in time.
+    Optional<String> ask(Duration timeout) throws InterruptedException {
+        if (!requester.ask(new Request.Ask(id, message), Boolean.class)) {
+            throw Errors.wrongState(
+                    "'" + id + "' has not accepted the message '" + message.key()
+                            + "': the key has another value, or the call has ended or closed its inbox. Use a new key, or sendOrStart");
+        }
+        Optional<Parent> parent = requester
+                .service()
+                .currentParent()
+                .filter(it -> it.run().isHandedBack() || !it.run().isStopped());
+        Optional<Answer> answer = (parent.isPresent() ? awaitIn(parent.get(), timeout) : await(timeout)).answer();
+        answer.flatMap(Answer::refusal).ifPresent(refusal -> {
+            throw refusal.exception();
+        });
+        return answer.map(Answer::json);
+    }
+
+    /// The name of a stored answer is a hash of this text, so it is part of the format.
+    private String subject() {
+        return "the reply of '" + id + "' to the message '" + message.key() + "' of '" + message.topic() + "'";
+    }
+
+    private String reason() {
+        return "awaits " + subject();
+    }
+
+    private Replies.Reply awaitIn(Parent parent, Duration timeout) throws InterruptedException {
+        parent.begin(subject());
+        parent.enterWait(reason());
+        String question = parent.journal().question(subject());
+        Optional<Answer> known = parent.journal().recall(question);
+        if (known.isPresent()) {
+            return known.get().orThrow(Replies.Reply.class);
+        }
+        Replies.Reply reply = await(timeout);
+        parent.journal().keep(question, Answer.of(reply), true);
+        parent.journal().storeForAttempt();
+        return reply;
+    }
+
+    private Replies.Reply await(Duration timeout) throws InterruptedException {
+        long began = System.nanoTime();
+        long longest = TimeUnit.NANOSECONDS.convert(timeout);
+        return requester.service().waiting(reason(), () -> {
+            while (true) {
+                Replies.Reply reply = look();
+                long waited = System.nanoTime() - began;
+                if (reply.answer().isPresent() || waited >= longest) {
+                    return reply;
+                }
+                TimeUnit.NANOSECONDS.sleep(
+                        Math.min(longest - waited, Math.clamp(waited / 2, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS)));
+            }
+        });
+    }
+
+    private Replies.Reply look() {
+        try {
+            return requester
+                    .service()
+                    .ask(
+                            new Request.ReadReply(id, message.topic(), message.key()),
+                            Replies.Reply.class,
+                            requester.askers());
+        } catch (DurableException e) {
+            if (!Watches.isPassing(e)) {
+                throw e;
+            }
+            return new Replies.Reply(Optional.empty());
+        }
+    }
+}

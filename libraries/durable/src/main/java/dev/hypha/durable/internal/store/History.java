@@ -1,0 +1,198 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.durable.internal.data.Names;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/// The order of all that a workflow has done. An entry commits with the step, wait or request that it names.
+///
+/// Positions come from the counter of tokens, so they also order the entries of a workflow and its children. Workers of
+/// earlier releases write no entries. What they have stored is merged in by its time.
+public final class History {
+    private static final String ENTRIES = """
+            SELECT name, expires AS place, CAST(value AS bigint) AS began, state FROM $waits
+                WHERE seq = ? AND kind = 'history'
+            UNION ALL SELECT 'step ' || substr(id, ?), NULL, submitted, 'derived' FROM $calls c
+                WHERE parent = ? AND (SELECT 1 FROM $waits WHERE seq = c.seq AND kind = 'submitter' LIMIT 1) IS NULL
+            UNION ALL SELECT kind || ' ' || name, NULL,
+                (SELECT expires FROM $waits WHERE seq = w.seq AND kind = w.kind || ' began' AND name = w.name), 'derived'
+                FROM $waits w WHERE seq = ? AND kind IN ('sleep', 'signal', 'first', 'compensation', 'final')
+                AND (kind <> 'signal' OR expires IS NOT NULL OR state <> 'open')
+            """;
+
+    private final Database database;
+
+    /// What an entry stands for. The kinds are part of the format.
+    public record Operation(String kind, String name) {
+        public static final Operation CANCEL = new Operation("cancel", "");
+        public static final Operation REFUSE_CANCEL = new Operation("final", "");
+
+        public static Operation step(String name) {
+            return new Operation("step", name);
+        }
+
+        public static Operation compensation(String name) {
+            return new Operation("compensation", name);
+        }
+
+        public static Operation withdrawal(String name) {
+            return new Operation("withdrawal", name);
+        }
+
+        public static Operation reply(String wait) {
+            return new Operation("reply", wait);
+        }
+
+        public static Operation request(String question) {
+            return new Operation("request", question);
+        }
+
+        public static Operation marker(String name, String question) {
+            return new Operation("marker", name + "\n" + question);
+        }
+
+        public boolean isMarker() {
+            return kind.equals("marker");
+        }
+
+        /// The name that the function gave it.
+        public String givenName() {
+            return name.lines().findFirst().orElse("");
+        }
+
+        String stored() {
+            return kind + " " + name;
+        }
+
+        @Override
+        public String toString() {
+            return "the " + kind + " '" + givenName() + "'";
+        }
+    }
+
+    /// An operation in its place.
+    ///
+    /// @param isDerived whether an earlier release has stored it
+    /// @param isAside whether its position says nothing about the order of the code: changed code has added it
+    ///     among older entries, or a forced retry has left its branch
+    public record Entry(
+            Operation operation, OptionalLong position, OptionalLong time, boolean isDerived, boolean isAside) {
+        /// Whether this one is certainly the older of two entries.
+        public boolean precedes(Entry other) {
+            return (position.isPresent() && other.position.isPresent())
+                    ? position.getAsLong() < other.position.getAsLong()
+                    : time.orElse(Long.MAX_VALUE) < other.time.orElse(Long.MIN_VALUE);
+        }
+    }
+
+    History(Database database) {
+        this.database = database;
+    }
+
+    /// The entries of a workflow, the oldest first. Those whose time is unknown come last.
+    public List<Entry> of(long seq) {
+        Map<Operation, Entry> all = new LinkedHashMap<>();
+        database.read(sql -> sql.query(
+                        ENTRIES, History::read, seq, Names.stepPrefix(seq).length() + 1, seq, seq))
+                .forEach(each -> all.merge(each.operation, each, (one, other) -> one.isDerived ? other : one));
+        Deque<Entry> timed = all.values().stream()
+                .filter(each -> each.position.isEmpty())
+                .sorted(Comparator.comparingLong(each -> each.time.orElse(Long.MAX_VALUE)))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        List<Entry> ordered = new ArrayList<>();
+        all.values().stream()
+                .filter(each -> each.position.isPresent())
+                .sorted(Comparator.<Entry>comparingLong(each -> each.position.orElseThrow())
+                        .thenComparing(each -> each.operation.equals(Operation.CANCEL)))
+                .forEachOrdered(each -> {
+                    while (!timed.isEmpty() && timed.getFirst().precedes(each)) {
+                        ordered.add(timed.removeFirst());
+                    }
+                    ordered.add(each);
+                });
+        ordered.addAll(timed);
+        return ordered;
+    }
+
+    private static Entry read(ResultSet row) throws SQLException {
+        String name = row.getString("name");
+        String state = row.getString("state");
+        int space = name.indexOf(' ');
+        return new Entry(
+                new Operation(name.substring(0, Math.max(0, space)), name.substring(space + 1)),
+                Sql.optionalLong(row, "place"),
+                Sql.optionalLong(row, "began"),
+                state.equals("derived"),
+                state.equals("aside"));
+    }
+
+    /// Adds an entry, unless it is there.
+    ///
+    /// @return false if this is not the current run
+    public boolean add(RunId run, Operation operation, boolean isAside) {
+        return database.run(Database.Mode.BRIEF_SINGLE, true, sql -> insert(sql, run, operation, isAside));
+    }
+
+    static void append(Sql sql, RunId run, Operation operation) throws SQLException {
+        var _ = insert(sql, run, operation, false);
+    }
+
+    private static boolean insert(Sql sql, RunId run, Operation operation, boolean isAside) throws SQLException {
+        int current = sql.update("""
+                INSERT INTO $waits (seq, kind, name, expires, value, state)
+                SELECT seq, 'history', ?, {next token}, CAST({now} AS text), ? FROM $queue WHERE {run}
+                ON CONFLICT (seq, kind, name) DO UPDATE SET state = $waits.state
+                """, operation.stored(), isAside ? "aside" : "open", run.seq(), run.token());
+        sql.dialect().tookToken(sql);
+        return current > 0;
+    }
+
+    /// Notes that operations without a time lie behind a run. So any others without a time are newer.
+    public void setAside(RunId run, List<Operation> operations) {
+        Object names = operations.stream().map(Operation::stored).toArray(String[]::new);
+        var _ = database.single(sql -> sql.update("""
+                INSERT INTO $waits (seq, kind, name, state) SELECT seq, 'history', given.value, 'aside' FROM $queue, {texts}
+                WHERE {run} ON CONFLICT DO NOTHING
+                """, names, run.seq(), run.token()));
+    }
+
+    /// Adds an entry on the application's connection, whose user may have no right to the counter.
+    public void addByTime(RunId run, Operation operation) {
+        var _ = database.single(sql -> sql.update(
+                "INSERT INTO $waits (seq, kind, name, value) VALUES (?, 'history', ?, CAST({now} AS text)) ON CONFLICT DO NOTHING",
+                run.seq(),
+                operation.stored()));
+    }
+
+    /// Puts a cancel behind the newest entry. It shares that position, because any client may cancel.
+    static void appendCancel(Sql sql, long seq) throws SQLException {
+        sql.update("""
+                INSERT INTO $waits (seq, kind, name, expires, value, state)
+                SELECT seq, 'history', ?, max(expires), CAST({now} AS text), 'aside' FROM $waits
+                WHERE seq = ? AND kind = 'history' GROUP BY seq
+                ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires, value = excluded.value
+                """, Operation.CANCEL.stored(), seq);
+    }
+
+    /// Sets aside how a workflow has handled the failure that ended it, because its retry will take another branch.
+    static void leaveFailedBranch(Sql sql, long seq) throws SQLException {
+        for (String lastStep : sql.texts("""
+                SELECT id FROM $calls WHERE seq = (SELECT CAST(value AS bigint) FROM $waits
+                    WHERE seq = ? AND kind = 'failure' AND name = (SELECT CAST(cause AS text) FROM $outcomes WHERE seq = ?))
+                """, seq, seq)) {
+            sql.update("""
+                    UPDATE $waits SET state = 'aside' WHERE seq = ? AND kind = 'history'
+                    AND expires > (SELECT expires FROM $waits WHERE seq = ? AND kind = 'history' AND name = ?)
+                    """, seq, seq, Operation.step(Names.stepName(lastStep)).stored());
+        }
+    }
+}

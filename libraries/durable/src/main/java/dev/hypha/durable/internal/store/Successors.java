@@ -1,0 +1,144 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Json;
+import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.data.NewCall;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/// Starts a workflow for a message if none runs under its id. An ended call gives up the id, and keeps its outcome.
+///
+/// A workflow that has closed its inbox may still save its state, so its successor must not run yet. That call is
+/// listed
+/// under the number 0, and the upkeep submits it.
+public final class Successors {
+    private final Database database;
+    private final String storeId;
+
+    Successors(Database database, String storeId) {
+        this.database = database;
+        this.storeId = storeId;
+    }
+
+    /// Returns whether this is the value of the message's key.
+    public boolean sendOrStart(NewCall call, Inbox.Sent message) {
+        return database.run(Database.Mode.TRANSACTION, true, sql -> {
+            while (true) {
+                Optional<Boolean> counts = tryToSend(sql, call, message);
+                if (counts.isPresent()) {
+                    return counts.get();
+                }
+            }
+        });
+    }
+
+    /// Returns empty if the id has got another call, through this sender or another.
+    private Optional<Boolean> tryToSend(Sql sql, NewCall call, Inbox.Sent message) throws SQLException {
+        Optional<Inbox.Receiver> found = Inbox.receiver(sql, call.id());
+        if (found.isEmpty()) {
+            var _ = submit(sql, call);
+            return Optional.empty();
+        }
+        Inbox.Receiver to = found.get();
+        if (!to.function().equals(call.call().kind().function())) {
+            throw new DurableException(
+                    DurableException.Kind.CONFLICT,
+                    "HYP-DUR-003",
+                    "the id '" + call.id() + "' belongs to a call of another function than "
+                            + call.call().kind().function() + "; choose another id, or delete the first call");
+        }
+        if (!sql.exists(
+                "SELECT 1 FROM $calls WHERE seq = ? AND id = ? " + (to.mayStillRun() ? "{share}" : "{lock}"),
+                to.seq(),
+                call.id())) {
+            return Optional.empty();
+        } else if (Inbox.isOpen(sql, to.seq())) {
+            return Optional.of(Inbox.add(sql, to.seq(), message, "open"));
+        }
+        Optional<Boolean> matches = Inbox.matchesDelivered(sql, to.seq(), message);
+        if (matches.isPresent()) {
+            return matches;
+        }
+        // A message that the ended call has left unread moves on when it is sent again.
+        sql.update(
+                "DELETE FROM $waits WHERE seq = ? AND kind = 'message' AND name = ? AND state = 'open'",
+                to.seq(),
+                message.name());
+        boolean counts = Inbox.add(sql, to.seq(), message, "next");
+        if (to.mayStillRun() || !replace(sql, to.seq(), call)) {
+            sql.update(
+                    "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (0, 'successor', ?, ?, ?) ON CONFLICT DO NOTHING",
+                    String.valueOf(to.seq()),
+                    to.seq(),
+                    Json.write(call));
+        }
+        return Optional.of(counts);
+    }
+
+    private long submit(Sql sql, NewCall call) throws SQLException {
+        return Submissions.insert(sql, call, OptionalLong.empty(), storeId, database.name())
+                .seq();
+    }
+
+    /// Gives the id of a locked call to its successor.
+    ///
+    /// @return false if it has not ended, or its steps or compensations could still disturb the successor
+    private boolean replace(Sql sql, long ended, NewCall call) throws SQLException {
+        if (!sql.exists("SELECT 1 FROM $outcomes WHERE seq = ? AND state <> 'FAILED'", ended)
+                || Undoing.unfinishedBelow(sql, ended).isPresent()) {
+            return false;
+        }
+        sql.update("UPDATE $calls SET id = ? WHERE seq = ?", Names.endedId(ended, call.id()), ended);
+        long successor = submit(sql, call);
+        MessageKeys.remember(sql, ended, successor);
+        handOverMessages(sql, ended, successor);
+        sql.update("UPDATE $waits SET seq = ? WHERE seq = ? AND kind = 'reply'", successor, ended);
+        Replies.trim(sql, successor);
+        return true;
+    }
+
+    static void handOverMessages(Sql sql, long from, long to) throws SQLException {
+        sql.update(
+                "UPDATE $waits SET seq = ?, state = 'open' WHERE seq = ? AND kind = 'message' AND state = 'next'",
+                to,
+                from);
+        sql.update("DELETE FROM $waits WHERE seq = 0 AND kind = 'successor' AND name = ?", String.valueOf(from));
+    }
+
+    static boolean isAwaited(Sql sql, long seq) throws SQLException {
+        return sql.exists(
+                "SELECT 1 FROM $waits WHERE seq = 0 AND kind = 'successor' AND name = ?", String.valueOf(seq));
+    }
+
+    /// Submits the successors of the calls that have ended.
+    ///
+    /// @param damage receives the error of each one that cannot be read
+    /// @return their number
+    public int startDue(Consumer<DurableException> damage) {
+        int started = 0;
+        for (Map.Entry<Long, String> each :
+                database.read(sql -> sql.query("""
+                SELECT expires, value FROM $waits w WHERE seq = 0 AND kind = 'successor'
+                AND (SELECT state FROM $outcomes WHERE seq = w.expires) <> 'FAILED'
+                """, row -> Map.entry(row.getLong(1), Sql.text(row, "value"))))) {
+            long seq = each.getKey();
+            try {
+                NewCall call = Json.read(each.getValue(), NewCall.class);
+                if (database.read(sql -> Undoing.unfinishedBelow(sql, seq)).isEmpty()
+                        && database.transaction(sql ->
+                                sql.exists("SELECT 1 FROM $calls WHERE seq = ? AND id = ? {skip}", seq, call.id())
+                                        && replace(sql, seq, call))) {
+                    started++;
+                }
+            } catch (IllegalArgumentException e) {
+                damage.accept(Errors.damaged("the successor of the call with the number " + seq + " cannot be read"));
+            }
+        }
+        return started;
+    }
+}
