@@ -101,11 +101,16 @@ final class Decimals {
         return plain;
     }
 
-    /// Returns the number in a text.
+    /// Returns the number in a text. Its callers may never ask for a doubt, so `0,5` alone makes no thousand of
+    /// `1.125`.
     ///
     /// @throws NumberFormatException with the reason as a text that follows "column 2"
     double of(String text) {
-        return parse(read(Texts.trimmed(text)), text);
+        String number = Texts.trimmed(text);
+        if (settled == OPEN && !above.allows('.') && number.contains(".") && isAmbiguous(number)) {
+            throw ambiguous(number, ", and a number above it has a decimal comma");
+        }
+        return parse(read(number), text);
     }
 
     private String read(String number) {
@@ -125,6 +130,9 @@ final class Decimals {
             throw refusal(number, (chosen.isPresent() ? option : "") + Numbers.DIGITS);
         }
         if (chosen.isEmpty()) {
+            if (hasGroups && !above.allows(sign)) {
+                throw ambiguous(number, ", and a number above it has the other decimal sign");
+            }
             learn(number, sign, isAmbiguous || hasGroups);
         }
         return plain.get();

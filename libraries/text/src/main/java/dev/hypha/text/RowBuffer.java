@@ -119,10 +119,12 @@ final class RowBuffer {
 
     /// Goes to the next row that is not empty.
     boolean next() throws IOException {
+        int width = headerWidth > 0 ? headerWidth : size;
         while (at < limit || fill()) {
             int after = isComment(at) ? skipLine(at) : split(at);
-            if (linesWithin > 0 && (after == MORE ? isOverlong() : strayQuote)) {
-                after = splitFirstLine();
+            if (linesWithin > 0 && (after == MORE ? isOverlong() : strayQuote && enclosesRows(after, width))) {
+                after = splitWithoutQuotes(at); // so that it takes no other row with it
+                strayQuote = true;
             }
             if (after == MORE) {
                 fill();
@@ -143,13 +145,24 @@ final class RowBuffer {
         return linesWithin > 0 && limit - at >= QUOTED_MAX;
     }
 
-    /// Ends a row with a stray quote at its first line end, so that it takes no other row with it.
-    private int splitFirstLine() {
+    /// Whether nearly all further lines of the row are wide enough for rows. Otherwise they are the text of a cell.
+    private boolean enclosesRows(int end, int width) {
+        int lines = 0;
+        int narrow = 0;
+        for (int p = skipLine(at); p < end; ) {
+            p = splitWithoutQuotes(p);
+            lines += filled ? 1 : 0;
+            narrow += filled && size < width ? 1 : 0;
+        }
+        split(at);
+        return 5 * narrow <= lines;
+    }
+
+    private int splitWithoutQuotes(int from) {
         Quotes usual = quotes;
         quotes = Quotes.NONE;
-        int after = split(at);
+        int after = split(from);
         quotes = usual;
-        strayQuote = true;
         return after;
     }
 

@@ -145,7 +145,7 @@ public final class TextRows implements AutoCloseable {
         return header;
     }
 
-    /// Goes to the next row. After a stray quote, the next call goes on in the line below it.
+    /// Goes to the next row. After a stray quote, the next call goes on with the rows that it has enclosed.
     ///
     /// @return false at the end of the file
     /// @throws IOException if the file cannot be read

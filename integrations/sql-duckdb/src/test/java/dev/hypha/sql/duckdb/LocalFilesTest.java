@@ -377,6 +377,13 @@ class LocalFilesTest {
  a,b↵05,1↵99,2↵100,3↵ § § § max(a) § 99 § line 2 has '05'
  a,b↵-,1↵-,1↵-,1↵9,2↵ § § § max(a) § 9 § column a compares as text
  a,b↵25-989-741-2988,12 Main St↵ § § § count(a) § 1 §
+ a,b↵1,x↵2,"Dear Bob↵thanks, Ann↵the 12" one"↵3,y↵ § § broken=skip § sum(a) § 4 § 3 lines of
+ Ann,B,f↵Bob,5,t↵ § a varchar, b varchar, c boolean § § count(c) § 2 §
+ ,city↵0,Rome↵ § column1 bigint, town varchar § § count(city) § 1 § header=no
+ a,b↵31 Okt 2026,1↵ § § § b § 1 § column a compares as text
+ a,b↵05,1↵007,1↵ § § § max(a) § 05 § column a compares as text
+ a,b↵1.5,1↵1352171357891584011.0,1↵ § § § count(a) § 2 § loses digits as a double
+ {"a":{"m":"GET"}}↵ § § § (a->'m')::text § "GET" § (a->>'name')
  Ann,↵Bob,5↵ § a varchar, b bigint § § count(a) § 2 §
  who,n↵Bob,5↵ § a varchar, b bigint § § sum(n) § 5 § header=no
  a;b;c↵1;Meier, Anna;3,5↵2;Kurz, Ben;4,5↵ § § § sum(c) § 8.0 §
@@ -479,5 +486,17 @@ class LocalFilesTest {
                 rows(
                         engine.local().with(csv(("1, ".repeat(784) + "1\n").repeat(2_100))),
                         "select sum(column785) from t"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"1.250 0,5|7 n/a|1250.0", "1,250 0,5|0.5 2|1.25", "1.250 0.5|0,5 2|1.25"})
+    void aFileKeepsTheSignThatItsOtherColumnsShow(String first, String second, String kg) throws Exception {
+        Files.writeString(folder.resolve("a"), ("kg rate\n" + first + "\n").replace(' ', '\t'));
+        Files.writeString(folder.resolve("b"), ("kg rate\n" + second + "\n").replace(' ', '\t'));
+        SqlResult result = engine.local().with(FileTable.of("t", folder)).query("select max(kg) from t");
+        assertEquals(kg, rows(result));
+        assertHas(result.report().notes(), "disagree on the decimal sign of the column kg");
     }
 }

@@ -63,6 +63,11 @@ public final class DecimalSign {
         return (sign == ',' ? pointOnly : commaOnly).isEmpty();
     }
 
+    /// Whether a decimal sign makes thousands of a number that could also be a fraction.
+    public boolean hasThousandsWith(char sign) {
+        return !(sign == ',' ? ambiguousPoint : ambiguousComma).isEmpty();
+    }
+
     /// The option decides, then the column's own numbers, then its type, then other columns, and then the
     /// separator.
     ///

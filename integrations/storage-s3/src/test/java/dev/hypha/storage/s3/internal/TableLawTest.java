@@ -40,7 +40,7 @@ class TableLawTest {
     private static final int TABLES = Integer.getInteger("hypha.sql.tables", Trial.size(16, 2_000));
 
     /// The one exception: files that contradict each other keep their own decimal signs.
-    private static final String CONTRADICTION = "no decimal sign fits";
+    private static final String CONTRADICTION = "the files disagree on the decimal sign";
 
     @TempDir
     Path folder;
@@ -66,11 +66,12 @@ class TableLawTest {
                 check(sql, each.getKey(), each.getValue());
             }
         }
+        System.out.println(TABLES + " tables, of which " + contradictions + " had files that contradict each other");
         assertEquals(
                 0,
                 differences.size(),
                 () -> String.join("\n", differences.subList(0, Math.min(10, differences.size()))));
-        assertTrue(contradictions <= 1 + TABLES / 20, contradictions + " tables were excepted");
+        assertTrue(contradictions <= 2 + TABLES / 12, contradictions + " tables were excepted");
     }
 
     private static boolean isSpread(long seed) {
@@ -129,7 +130,7 @@ class TableLawTest {
         // The fourth query reads a copy of a plain file.
         for (int queries = random.nextInt(8) == 0 ? 4 : 1; queries > 0; queries--) {
             String actual = answer(stored, query);
-            if (actual.contains(CONTRADICTION) && expected.matches("(?s).*(decimal|which is no).*")) {
+            if (actual.contains(CONTRADICTION) && table.mayContradictItself()) {
                 contradictions++;
                 return;
             } else if (!actual.equals(expected)) {

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -102,6 +103,27 @@ record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows,
 
     private static String pick(SplittableRandom random, List<String> choices) {
         return choices.get(random.nextInt(choices.size()));
+    }
+
+    /// Whether its numbers show both decimal signs, or one in a column with other values, which some files may lack.
+    boolean mayContradictItself() {
+        Predicate<String> point = cell -> cell.matches("[-+]?(\\d+\\.(\\d\\d?|\\d{4})|1,200\\.50)");
+        Predicate<String> comma = cell -> cell.matches("0,5|1\\.200,50|1\\.200\\.000");
+        Predicate<String> other =
+                cell -> !cell.matches("|[-+]?(0|0[.,]\\d+|[1-9][\\d.,e+]*)") || cell.equals("31.01.2026");
+        List<List<String>> columns = IntStream.range(1, 4)
+                .mapToObj(at -> rows.stream()
+                        .filter(row -> row.size() > 2)
+                        .map(row -> row.get(at).replace("\"", ""))
+                        .toList())
+                .toList();
+        List<String> all = columns.stream().flatMap(List::stream).toList();
+        return (all.stream().anyMatch(point) && all.stream().anyMatch(comma))
+                || columns.stream()
+                        .anyMatch(cells -> cells.stream().anyMatch(point.or(comma))
+                                && cells.stream().anyMatch(other))
+                // A whole type is evidence too.
+                || (declared.contains("int") && all.stream().anyMatch(point.or(comma)));
     }
 
     /// All rows in one small file.

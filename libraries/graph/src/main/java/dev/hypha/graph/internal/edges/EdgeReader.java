@@ -12,7 +12,6 @@ import dev.hypha.text.Separator;
 import dev.hypha.text.TextException;
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextRows;
-import dev.hypha.text.internal.JoinedRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +30,6 @@ public record EdgeReader(TextEdges source) {
     /// The size up to which a file may be a mere header.
     private static final int TOP_BYTES = 1 << 16;
 
-    private static final int DOUBTED_ROWS = 100_000;
     static final int PAIRED_ENDS = 1024;
 
     /// An id, a separator and more; but no single number with decimals or separators of thousands.
@@ -185,30 +183,11 @@ public record EdgeReader(TextEdges source) {
 
     /// What the file may mean in another way than it is read.
     private List<String> doubts() throws IOException {
-        List<String> doubts = new ArrayList<>();
         try (TextRows rows = openEdges()) {
-            if (MatrixMarket.begins(rows.opening()) || source.format().adjacency()) {
-                return doubts;
-            }
-            int weight = EdgeColumns.of(rows, source.format().columns(), source.weighted())
-                    .weight();
-            long joined = 0;
-            for (int row = 0; row < DOUBTED_ROWS && rows.next(); row++) {
-                joined = joined == 0 && rows.joinsRows() ? rows.line() : joined;
-                if (weight != EdgeColumns.NONE && !rows.isEmpty(weight)) {
-                    var _ = rows.number(weight);
-                }
-            }
-            rows.doubtOfNumbers().ifPresent(doubt -> doubts.add("in column " + (weight + 1) + " " + doubt));
-            if (joined > 0) {
-                doubts.add("in line " + joined + " " + JoinedRows.PROBLEM + "; if they are edges, remove the quotes");
-            }
-            if (rows.numberedComment() > 0) {
-                doubts.add("has lines that begin with # or % and look like rows, such as line " + rows.numberedComment()
-                        + ", which are left out as comments; if they are rows, put their first cell in quotes");
-            }
+            return MatrixMarket.begins(rows.opening()) || source.format().adjacency()
+                    ? List.of()
+                    : EdgeDoubts.of(rows, EdgeColumns.of(rows, source.format().columns(), source.weighted()));
         }
-        return doubts;
     }
 
     TextRows openEdges() throws IOException {

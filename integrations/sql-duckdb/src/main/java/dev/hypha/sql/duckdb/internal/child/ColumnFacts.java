@@ -42,7 +42,7 @@ public record ColumnFacts(
         SHORT_PLUS,
         /// A number that is not written as a whole one.
         FRACTION,
-        /// A whole number that a double may round.
+        /// A number whose whole part a double may round.
         LARGE,
         /// A time of day without an offset.
         LOCAL_TIME

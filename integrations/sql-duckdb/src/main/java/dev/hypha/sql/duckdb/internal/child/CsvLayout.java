@@ -7,6 +7,7 @@ import dev.hypha.text.Separator;
 import dev.hypha.text.TextException;
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextRows;
+import dev.hypha.text.internal.Totals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -17,14 +18,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Finds the separator and the names of a table, whose cells may all be texts.
 final class CsvLayout {
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9][-+0-9.,:TZeE ]*");
-
-    private static final Pattern TOTALS = Pattern.compile("(?i)((grand )?totals?|sum(me)?|gesamt(summe|ergebnis)?):?");
 
     private static final Pattern SPACE_IN_TEXT = Pattern.compile("\\S \\S");
     private static final Pattern UUID_OR_JSON = Pattern.compile("(?s)[-\\p{XDigit}]{36}|\\{.*}");
@@ -77,7 +75,7 @@ final class CsvLayout {
     }
 
     static void noteLastRow(TextFile file, long line, String firstCell, boolean lacksLineEnd) throws IOException {
-        if (TOTALS.matcher(firstCell).matches()) {
+        if (Totals.isLabel(firstCell)) {
             file.notes.add("line " + line + " of " + file.path
                     + " looks like a row of totals, and counts like any other; leave it out by a condition");
         }
@@ -138,33 +136,51 @@ final class CsvLayout {
         TextFormat with = format.with("header", "yes");
         try (TextRows rows = TextRows.open(file.path, with, file.options.quotes())) {
             List<String> first = rows.header();
-            if (namesDeclared(file, first)) {
-                return with;
-            } else if (file.declared.size() != first.size()) {
-                return first.stream().noneMatch(NUMBER.asMatchPredicate()) ? with : format;
+            boolean hasDeclaredWidth = file.declared.size() == first.size();
+            if (hasDeclaredWidth && isRowOfDeclaredTypes(file, first)) {
+                return format.with("header", "no");
             }
-            return fitsDeclaredTypes(file, first) ? format.with("header", "no") : format;
+            return namesDeclared(file, first)
+                            || (!hasDeclaredWidth && first.stream().noneMatch(NUMBER.asMatchPredicate()))
+                    ? with
+                    : format;
         }
     }
 
     private static boolean namesDeclared(TextFile file, List<String> row) {
-        return row.stream()
-                .anyMatch(name -> !file.typeOf(name).isEmpty()
-                        || !file.typeOf(file.nameOf(name)).isEmpty());
+        return row.stream().anyMatch(name -> isDeclared(file, name));
     }
 
-    /// Whether some columns are declared as no texts, and a row has no name in any of these.
-    private static boolean fitsDeclaredTypes(TextFile file, List<String> row) {
+    private static boolean isDeclared(TextFile file, String name) {
+        return !file.typeOf(name).isEmpty() || !file.typeOf(file.nameOf(name)).isEmpty();
+    }
+
+    /// Whether a row has values in the columns that are declared as no texts, and names at most half of the others.
+    private static boolean isRowOfDeclaredTypes(TextFile file, List<String> row) {
         List<String> types = List.copyOf(file.declared.values());
-        List<String> cells = IntStream.range(0, row.size())
-                .filter(at -> !types.get(at).equals("VARCHAR"))
-                .mapToObj(row::get)
-                .toList();
-        return !cells.isEmpty()
-                && cells.stream()
-                        .allMatch(cell -> Look.of(cell) != Look.WORD
-                                || file.options.nulls().contains(cell)
-                                || UUID_OR_JSON.matcher(cell).matches());
+        int texts = 0;
+        int named = 0;
+        for (int at = 0; at < row.size(); at++) {
+            String cell = row.get(at);
+            boolean isName = isDeclared(file, at == 0 && cell.isEmpty() ? "column1" : cell); // the index of pandas
+            if (types.get(at).equals("VARCHAR")) {
+                texts++;
+                named += isName ? 1 : 0;
+            } else if (isName || !mayBeOfType(file, cell, types.get(at))) {
+                return false;
+            }
+        }
+        // An empty first cell beside a declared name is that index too.
+        return texts < row.size()
+                && 2 * named <= texts
+                && (named == 0 || !row.getFirst().isEmpty());
+    }
+
+    private static boolean mayBeOfType(TextFile file, String cell, String type) {
+        return Look.of(cell) != Look.WORD
+                || file.options.nulls().contains(cell)
+                || UUID_OR_JSON.matcher(cell).matches()
+                || (type.equals("BOOLEAN") && cell.matches("(?i)[tfyn]|yes|no"));
     }
 
     private static List<String> unique(List<String> names, int width) {

@@ -53,7 +53,10 @@ final class Forms {
         if (bytes[end] != '.' && bytes[end] != ',') {
             return ofTime(bytes, from, to);
         }
-        if (end + 1 == to || to - from > LENGTH_MAX || Bytes.digitsEnd(bytes, end + 1) != to) {
+        if (end + 1 == to
+                || isLarge(end - first, bytes[first])
+                || to - from > LENGTH_MAX
+                || Bytes.digitsEnd(bytes, end + 1) != to) {
             return 0;
         }
         return (bytes[end] == '.' ? POINT : COMMA)

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.text.internal.MissingValues;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,8 @@ enum Look {
     private static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
     private static final List<String> TYPED_WORDS = List.of("true", "false", "infinity");
     private static final List<String> MISSING_WORDS = List.of("null", "na", "n/a", "nan", "none");
+
+    private static final Pattern MONTH_AND_YEAR = Pattern.compile("\\p{L}{3,9}[- ][0-9]{2,4}");
 
     /// These words by their first two characters.
     private static final String[][] WORDS = new String[1 << 10][0];
@@ -106,7 +109,8 @@ enum Look {
                             ? MISSING
                             : WORD;
                 } else if (word.isEmpty() || !(MONTHS.contains(word) || DAYS.contains(word))) {
-                    return WORD;
+                    boolean followsDay = runs == 1 && firstLength <= 2 && start == from + firstLength + 1;
+                    return followsDay && isMonthAndYear(bytes, start, to) ? TYPED : WORD;
                 }
                 while (at < to && isLetter(bytes[at])) {
                     at++;
@@ -120,6 +124,14 @@ enum Look {
             }
         }
         return !mayBeNumber ? WORD : runs > 0 ? TYPED : to - from <= 3 ? MISSING : WORD;
+    }
+
+    /// As `Okt 2026`, in any language.
+    private static boolean isMonthAndYear(byte[] bytes, int from, int to) {
+        return isDigit(bytes[to - 1])
+                && MONTH_AND_YEAR
+                        .matcher(new String(bytes, from, to - from, UTF_8))
+                        .matches();
     }
 
     private static boolean isDate(int first, int second, int third) {

@@ -133,8 +133,15 @@ final class TypeGuess {
         if (first == '+' && !CODE.matcher(value).matches()) {
             keep(Trait.SHORT_PLUS, value, line);
         }
-        if (!isWhole || Forms.isLarge(value.length() - start, value.charAt(start))) {
-            keep(isWhole ? Trait.LARGE : Trait.FRACTION, value, line);
+        if (!isWhole) {
+            keep(Trait.FRACTION, value, line);
+        }
+        int end = start;
+        while (end < value.length() && Character.isDigit(value.charAt(end))) {
+            end++;
+        }
+        if (Forms.isLarge(end - start, value.charAt(start))) {
+            keep(Trait.LARGE, value, line);
         }
         if (range != null) {
             range.add(value);

@@ -81,19 +81,15 @@ final class ColumnDecision {
     /// Warns of numbers that could be read in another way.
     Optional<String> doubt() {
         return signs.stream()
-                .flatMap(
-                        each -> each
-                                .reading()
-                                .doubt()
-                                .map(doubt -> "the column " + name + " of " + each.file() + " " + doubt)
-                                .stream())
+                .flatMap(each ->
+                        each.doubt().map(doubt -> "the column " + name + " of " + each.file() + " " + doubt).stream())
                 .findFirst();
     }
 
     Optional<String> contradiction() {
         return Optional.of(
-                        "no decimal sign fits the column " + name
-                                + " in all files, so each file is read with its own; the option decimal-by=file hides this note")
+                        "the files disagree on the decimal sign of the column " + name
+                                + ", so each is read with its own; the option 'decimal' sets one for all, and decimal-by=file hides this note")
                 .filter(_ -> hasContradictorySigns);
     }
 
@@ -142,8 +138,12 @@ final class ColumnDecision {
                 && !has(Trait.MINUS)
                 && !has(Trait.FRACTION)
                 && (Long.bitCount(counts.lengths()) == 1 || has(Trait.PLUS));
+        // Longer ones may be telephone numbers.
+        boolean arePadded = classes.equals(List.of(Trait.CODE))
+                && Long.bitCount(counts.lengths()) > 1
+                && counts.lengths() >>> 7 == 0;
         boolean areAllDigits = classes.equals(List.of(Trait.QUOTED_DIGITS, Trait.CODE));
-        return classes.size() > 1 && !areCodes && !areAllDigits
+        return arePadded || (classes.size() > 1 && !areCodes && !areAllDigits)
                 ? place(classes.getFirst())
                 : place(Trait.SHORT_PLUS).filter(_ -> isPlusOpen());
     }

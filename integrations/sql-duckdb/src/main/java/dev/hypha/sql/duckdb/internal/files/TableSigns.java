@@ -35,6 +35,36 @@ final class TableSigns {
             return of(List.of(part), part.signs().ofOthers(), false);
         }
 
+        /// Whether each file can be read alone, and together they cannot, or only against what one of them shows.
+        boolean contradictsFiles() {
+            return fits
+                    ? parts.stream().anyMatch(this::overrules)
+                    : parts.stream().map(Decision::alone).allMatch(Decision::fits);
+        }
+
+        /// A file without evidence reads 2.400 as a fraction, which other files may correct.
+        private boolean overrules(ColumnFacts part) {
+            DecimalSign numbers = ColumnFacts.numbersOf(List.of(part));
+            return part.ownReading()
+                    .sign()
+                    .filter(own -> !reading.sign().equals(Optional.of(own)))
+                    .filter(own -> numbers.hasThousandsWith(own)
+                            || (part.signs().ofOthers().isPresent()
+                                    && numbers.hasThousandsWith(reading.sign().orElseThrow())))
+                    .isPresent();
+        }
+
+        /// Also names the option for a number that other files may have made a thousand.
+        Optional<String> doubt() {
+            boolean mayBeOverruled = isShared
+                    && reading.sign()
+                            .filter(ColumnFacts.numbersOf(parts)::hasThousandsWith)
+                            .isPresent();
+            return reading.doubt()
+                    .map(doubt ->
+                            doubt + (mayBeOverruled ? ", or decimal-by=file for files of different writers" : ""));
+        }
+
         /// The file with the number that the doubt names, or that does not fit.
         String file() {
             return parts.stream()
@@ -81,14 +111,13 @@ final class TableSigns {
                 .filter(parts -> parts.stream().allMatch(ColumnFacts::isNumeric))
                 .map(parts -> Decision.of(parts, ofOthers, true))
                 .toList();
-        List<String> readableOnlyAlone = shared.stream()
-                .filter(each ->
-                        !each.fits && each.parts.stream().map(Decision::alone).allMatch(Decision::fits))
+        List<String> disputed = shared.stream()
+                .filter(Decision::contradictsFiles)
                 .map(each -> each.parts.getFirst().lowerName())
                 .toList();
-        contradictory.addAll(readableOnlyAlone);
+        contradictory.addAll(disputed);
         for (Decision each : shared) {
-            if (readableOnlyAlone.isEmpty()) {
+            if (disputed.isEmpty()) {
                 add(each);
             } else {
                 each.parts.stream().map(Decision::alone).forEach(this::add);
@@ -107,7 +136,7 @@ final class TableSigns {
         return decisions.getOrDefault(column, List.of());
     }
 
-    /// Whether a sign fits each file of a column, but none fits all.
+    /// Whether the files of a column contradict each other.
     boolean isContradictory(String column) {
         return contradictory.contains(column);
     }

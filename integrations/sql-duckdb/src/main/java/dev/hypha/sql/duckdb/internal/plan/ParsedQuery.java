@@ -206,14 +206,23 @@ public final class ParsedQuery {
                 .map(node -> node.path("child"))
                 .collect(Collectors.toSet());
         String key = Trees.key(column);
-        return Trees.all(tree)
-                .anyMatch(node -> Trees.is(node, "ARRAY_EXTRACT")
-                        ? namesIn(node.path("children").path(0)).contains(key)
-                        : OF_LISTS.matcher(node.path("function_name").asText()).matches()
-                                ? namesIn(node.at("/arguments/0/expression")).contains(key)
-                                : namesIn(node).contains(key)
-                                        && !namesIn(node).getLast().equals(key)
-                                        && !cast.contains(node));
+        // The parser takes column->'field' for a lambda.
+        boolean castsArrowToText = Trees.all(tree)
+                .filter(node -> Trees.isOfClass(node, "CAST"))
+                .map(node -> node.path("child"))
+                .anyMatch(child ->
+                        !cast.contains(child) && namesIn(child.path("lhs")).contains(key));
+        return castsArrowToText
+                || Trees.all(tree)
+                        .anyMatch(node -> Trees.is(node, "ARRAY_EXTRACT")
+                                ? namesIn(node.path("children").path(0)).contains(key)
+                                : OF_LISTS.matcher(node.path("function_name").asText())
+                                                .matches()
+                                        ? namesIn(node.at("/arguments/0/expression"))
+                                                .contains(key)
+                                        : namesIn(node).contains(key)
+                                                && !namesIn(node).getLast().equals(key)
+                                                && !cast.contains(node));
     }
 
     private static List<String> namesIn(JsonNode expression) {
