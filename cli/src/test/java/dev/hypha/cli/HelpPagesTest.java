@@ -26,6 +26,17 @@ class HelpPagesTest {
     }
 
     @Test
+    void theManualHasTheCurrentHelp() throws IOException {
+        String current = CommandsPage.of(Main.commandLine(Surroundings.ofThisProcess()));
+        Path page = Files.writeString(Path.of("target/commands.md"), current);
+
+        assertEquals(
+                -1,
+                Files.mismatch(page, Checkout.file("docs/commands.md")),
+                "the commands or their help have changed; run: cp cli/target/commands.md docs");
+    }
+
+    @Test
     void whatRunsLongIsACommand() {
         CommandLine all = Main.commandLine(Surroundings.ofThisProcess());
         for (CommandGroup group : Main.GROUPS) {
