@@ -77,10 +77,14 @@ final class SeparatorTrial {
 
     /// Whether it divides a row above the first with another separator, as a header, and most rows below alike.
     boolean beginsAbove(SeparatorTrial other) {
+        // A title may have a comma too, but the header below it then has none.
         return rowsAbove < other.rowsAbove
-                && likeFirst > 1
-                && 2 * likeFirst > rows - rowsAbove
-                && (!other.fits() || divided == rows - rowsAbove);
+                && dividesMostAlike()
+                && (divided == rows - rowsAbove || !(other.fits() || other.dividesMostAlike()));
+    }
+
+    private boolean dividesMostAlike() {
+        return likeFirst > 1 && 2 * likeFirst > rows - rowsAbove;
     }
 
     /// Whether it divides all rows into the same number of fields.

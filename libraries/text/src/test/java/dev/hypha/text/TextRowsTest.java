@@ -188,6 +188,8 @@ class TextRowsTest {
 
     @Test
     void theHeaderShowsTheSeparatorWhateverTheLabelsContain() throws IOException {
+        assertTrue(refusal(TextFormat.OPEN, "Umsatz, Mai\nshop;n\nA;3,5\nB;4,5\nC;1,5\nD;2,5\nE\n")
+                .contains("'separator'"));
         assertEquals(List.of(List.of("1", "a|b"), List.of("2", "c|d")), read("id,label\n1,a|b\n2,c|d\n"));
         assertTrue(refusal(TextFormat.OPEN, "1,a|b\n2,c|d\n").contains("by comma or by bar"));
     }

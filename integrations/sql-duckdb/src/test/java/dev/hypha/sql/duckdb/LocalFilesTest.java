@@ -387,7 +387,8 @@ class LocalFilesTest {
  Ann,↵Bob,5↵ § a varchar, b bigint § § count(a) § 2 §
  who,n↵Bob,5↵ § a varchar, b bigint § § sum(n) § 5 § header=no
  a;b;c↵1;Meier, Anna;3,5↵2;Kurz, Ben;4,5↵ § § § sum(c) § 8.0 §
- a;b↵"Best of;5↵plain;6↵12";8↵ § § § count(a) § 1 § quotes=none
+ a,b↵9,1↵5 kg,1↵6 kg,1↵ § § § max(a) § 9 § column a compares as text
+ a;b↵"Best of;5↵plain;6↵short↵12";8↵ § § § count(a) § 1 § quotes=none
  a;b↵"Best of;5↵plain;6↵12";8↵ § § quotes=doubled § count(a) § 1 §
  a,b↵1,"cut↵2,x↵4,"y"↵8,"cut↵16,z↵ § § broken=skip § sum(a) § 22 § 2 lines of
  {"a":{"ms":9}}↵ § § § count(a.ms) § 1 § parts of a are JSON

@@ -17,10 +17,12 @@ final class Labels {
     private final List<Column> chosen = new ArrayList<>();
 
     /// Chooses those that tell apart rows of the same time, if many times are repeated.
-    Labels(List<Column> columns, List<Instant> times) {
+    Labels(List<Column> columns, List<Column> values, List<Instant> times) {
         this.times = times;
         words = columns.stream()
-                .filter(it -> !ValueColumn.hasNumbers(it) || it.name().equals(JsonColumns.LABEL))
+                .filter(it -> !ValueColumn.hasNumbers(it)
+                        || (!values.contains(it) && ValueColumn.hasOnlyWords(it))
+                        || it.name().equals(JsonColumns.LABEL))
                 .toList();
         for (Column each : words) {
             if (each.name().equals(JsonColumns.LABEL)

@@ -55,11 +55,12 @@ public record SeriesFile(List<Series> series, List<String> notes) {
         }
         List<Instant> times = TimeColumn.read(takeTimes(file, columns, options), options, notes::add);
         List<Series> all = new ArrayList<>();
-        Labels labels = new Labels(columns, times);
+        List<Column> usual = values(columns);
+        Labels labels = new Labels(columns, usual, times);
         Optional<Column> named = options.series()
                 .flatMap(typed ->
                         columns.stream().filter(it -> it.isCalled(typed)).findFirst());
-        List<Column> usual = values(columns);
+
         Optional<Column> label = named.filter(it -> !usual.contains(it) && labels.mayName(it));
         label.ifPresent(labels::add);
         Optional<String> only = options.series().filter(_ -> named.isEmpty());

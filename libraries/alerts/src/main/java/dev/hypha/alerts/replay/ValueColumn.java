@@ -35,6 +35,9 @@ final class ValueColumn {
     private static final Pattern CELL = Pattern.compile(
             "([+\u2212-]?)[$\u20ac\u00a3]?\\h*([.,]?\\d(?:[\\d.,'\u2019\\h]*\\d)?)([eE][+-]?\\d+)?\\h*([\\p{L}%\u00b0$\u20ac\u00a3/][\\p{L}/]{0,11}|(?:[KMBT]|Mil|Bil|Tri)\\h[\\p{L}/]{1,12})?");
 
+    /// Addresses, and zones such as `1a`.
+    private static final Pattern NAME = Pattern.compile("(?!\\d+(\\.\\d{3})+$)\\d+(\\.\\d+){3}|\\d[a-f]");
+
     private ValueColumn() {}
 
     static boolean isMissing(String cell) {
@@ -46,17 +49,20 @@ final class ValueColumn {
     /// Whether most of a column's first cells with a value are numbers.
     static boolean hasNumbers(Column column) {
         return column.cells().stream()
-                        .filter(it -> !isMissing(it))
-                        .limit(20)
-                        .mapToInt(it -> CELL.matcher(it).matches() ? 1 : -1)
-                        .sum()
-                > 0;
+                                .filter(it -> !isMissing(it))
+                                .limit(20)
+                                .mapToInt(it -> CELL.matcher(it).matches() ? 1 : -1)
+                                .sum()
+                        > 0
+                && !(column.example().contains(".") && hasOnlyWords(column));
     }
 
-    /// Whether a column has values, and none of them is a number.
+    /// Whether a column has values, and none of them is a measurement.
     static boolean hasOnlyWords(Column column) {
         return !column.cells().stream().allMatch(ValueColumn::isMissing)
-                && column.cells().stream().noneMatch(CELL.asMatchPredicate());
+                && column.cells().stream()
+                        .allMatch(it ->
+                                !CELL.matcher(it).matches() || NAME.matcher(it).matches());
     }
 
     /// The values, with NaN where a cell has none.

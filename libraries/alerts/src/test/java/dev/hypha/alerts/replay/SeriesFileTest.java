@@ -215,4 +215,18 @@ class SeriesFileTest {
                 split.series().subList(1, 2),
                 read(text, in("Z", Optional.empty(), Optional.of("b"))).series());
     }
+
+    @ParameterizedTest
+    @CsvSource({"10.0.0.1,10.0.0.2", "1a,1b"})
+    void theNamesOfHostsMayBeginWithDigits(String one, String other) throws IOException {
+        String text = "time,host,value\n1,A,5\n2,B,900\n3,A,6\n4,B,901\n"
+                .replace("A", one)
+                .replace("B", other);
+
+        assertEquals(
+                List.of(one, other),
+                read(text, in("Z", Optional.empty(), Optional.of("host"))).series().stream()
+                        .map(Series::name)
+                        .toList());
+    }
 }

@@ -7,9 +7,11 @@ public final class JoinedRows {
 
     private JoinedRows() {}
 
-    /// Whether a row has several lines, each of which would have all its cells if quotes meant nothing.
+    /// Whether a row has several lines, of which the first and most others would have all its cells if quotes meant
+    /// nothing.
     public static boolean areIn(byte[] bytes, int from, int to, char separator, int cells) {
         int rows = 0;
+        int lines = 0;
         int separators = 0;
         int lineStart = from;
         for (int at = from; at <= to; at++) {
@@ -17,13 +19,14 @@ public final class JoinedRows {
                 separators += bytes[at] == separator ? 1 : 0;
                 continue;
             }
-            if (at > lineStart && separators != cells - 1) {
+            if (lines == 0 && separators != cells - 1) {
                 return false;
             }
-            rows += at > lineStart ? 1 : 0;
+            lines += at > lineStart ? 1 : 0;
+            rows += separators == cells - 1 ? 1 : 0;
             separators = 0;
             lineStart = at + 1;
         }
-        return rows > 1 && cells > 1;
+        return rows > 1 && 2 * rows > lines && cells > 1;
     }
 }

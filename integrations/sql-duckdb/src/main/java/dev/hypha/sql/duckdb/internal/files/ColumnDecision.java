@@ -17,6 +17,9 @@ final class ColumnDecision {
     private static final List<Trait> CLASSES =
             List.of(Trait.WORD, Trait.QUOTED_DIGITS, Trait.CODE, Trait.BOOLEAN, Trait.NESTED, Trait.TIME, Trait.NUMBER);
 
+    /// With more words for each number or date, nobody expects anything but a text.
+    private static final int WORDS_PER_TYPED_MAX = 9;
+
     private final String name;
     private final List<ColumnFacts> parts;
     private final List<ColumnFacts> guessed;
@@ -130,7 +133,7 @@ final class ColumnDecision {
         List<Trait> classes = CLASSES.stream().filter(this::has).toList();
         if (has(Trait.WORD)) {
             return place(Trait.WORD)
-                    .filter(_ -> counts.typed() >= Math.max(1, counts.words()))
+                    .filter(_ -> WORDS_PER_TYPED_MAX * counts.typed() >= Math.max(1, counts.words()))
                     .map(it -> it + (counts.missing() > 0 ? " (the option 'null' names words for NULL)" : ""));
         }
         // Digits of one length, such as postal codes, have the same order as texts and as numbers.

@@ -42,16 +42,23 @@ final class TableSigns {
                     : parts.stream().map(Decision::alone).allMatch(Decision::fits);
         }
 
+        /// Whether it gives a number another value than its file does alone.
+        boolean changes(ColumnFacts part) {
+            return !reading.sign().equals(part.ownReading().sign())
+                    && (hasThousands(part, '.') || hasThousands(part, ','));
+        }
+
         /// A file without evidence reads 2.400 as a fraction, which other files may correct.
         private boolean overrules(ColumnFacts part) {
-            DecimalSign numbers = ColumnFacts.numbersOf(List.of(part));
-            return part.ownReading()
-                    .sign()
-                    .filter(own -> !reading.sign().equals(Optional.of(own)))
-                    .filter(own -> numbers.hasThousandsWith(own)
-                            || (part.signs().ofOthers().isPresent()
-                                    && numbers.hasThousandsWith(reading.sign().orElseThrow())))
-                    .isPresent();
+            return changes(part)
+                    && part.ownReading()
+                            .sign()
+                            .filter(own -> part.signs().ofOthers().isPresent() || hasThousands(part, own))
+                            .isPresent();
+        }
+
+        private static boolean hasThousands(ColumnFacts part, char sign) {
+            return ColumnFacts.numbersOf(List.of(part)).hasThousandsWith(sign);
         }
 
         /// Also names the option for a number that other files may have made a thousand.
@@ -111,16 +118,14 @@ final class TableSigns {
                 .filter(parts -> parts.stream().allMatch(ColumnFacts::isNumeric))
                 .map(parts -> Decision.of(parts, ofOthers, true))
                 .toList();
-        List<String> disputed = shared.stream()
-                .filter(Decision::contradictsFiles)
-                .map(each -> each.parts.getFirst().lowerName())
-                .toList();
-        contradictory.addAll(disputed);
+        if (shared.stream().noneMatch(Decision::contradictsFiles)) {
+            shared.forEach(this::add);
+            return;
+        }
         for (Decision each : shared) {
-            if (disputed.isEmpty()) {
-                add(each);
-            } else {
-                each.parts.stream().map(Decision::alone).forEach(this::add);
+            each.parts.stream().map(Decision::alone).forEach(this::add);
+            if (each.contradictsFiles() || each.parts.stream().anyMatch(each::changes)) {
+                contradictory.add(each.parts.getFirst().lowerName());
             }
         }
     }
