@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Creates the records of one class, and reads their fields. Thread safe.
 public final class RecordAccess {
     private final List<RecordComponent> fields;
+    private final MethodHandle canonical;
     private final MethodHandle constructor;
     private final MethodHandle ofArray;
     private final MethodHandle[] getters;
@@ -30,9 +31,9 @@ public final class RecordAccess {
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
             List<Class<?>> types =
                     fields.stream().<Class<?>>map(RecordComponent::getType).toList();
-            constructor = lookup.findConstructor(type, MethodType.methodType(void.class, types))
-                    .asFixedArity()
-                    .asType(MethodType.genericMethodType(getters.length));
+            canonical = lookup.findConstructor(type, MethodType.methodType(void.class, types))
+                    .asFixedArity();
+            constructor = canonical.asType(MethodType.genericMethodType(getters.length));
             ofArray = constructor.asSpreader(Object[].class, getters.length);
             for (int field = 0; field < getters.length; field++) {
                 getters[field] =
@@ -67,6 +68,26 @@ public final class RecordAccess {
         }
     }
 
+    /// Returns a constructor of the type `(Object[], long[])Object`. It takes `int` and `long` fields from the second
+    /// array, so that they need no boxes.
+    public MethodHandle unboxedConstructor() {
+        MethodHandle[] elements = new MethodHandle[fields.size()];
+        int[] arrays = new int[elements.length];
+        for (int field = 0; field < elements.length; field++) {
+            Class<?> type = fields.get(field).getType();
+            arrays[field] = type == long.class || type == int.class ? 1 : 0;
+            Class<?> array = arrays[field] == 1 ? long[].class : Object[].class;
+            elements[field] = MethodHandles.explicitCastArguments(
+                    MethodHandles.insertArguments(MethodHandles.arrayElementGetter(array), 1, field),
+                    MethodType.methodType(type, array));
+        }
+        return MethodHandles.permuteArguments(
+                MethodHandles.filterArguments(
+                        canonical.asType(canonical.type().changeReturnType(Object.class)), 0, elements),
+                MethodType.methodType(Object.class, Object[].class, long[].class),
+                arrays);
+    }
+
     public @Nullable Object get(Object record, int field) {
         try {
             return getters[field].invokeExact(record);
@@ -86,7 +107,7 @@ public final class RecordAccess {
     }
 
     /// Passes on what a constructor or an accessor has thrown.
-    static RuntimeException unchecked(Throwable thrown) {
+    public static RuntimeException unchecked(Throwable thrown) {
         if (thrown instanceof Error error) {
             throw error;
         }

@@ -38,6 +38,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
 
     private final Class<?> type;
     private final RecordAccess access;
+    private final UsualRows.Shared shared;
     private final List<CsvField> fields;
     private final List<String> names;
     private final boolean hasHeader;
@@ -58,6 +59,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
                     + "; declare a record, or use the type text");
         }
         access = new RecordAccess(type);
+        shared = new UsualRows.Shared(access);
         Map<String, String> renamed = settings.values().namesIn(type);
         Map<Class<?>, Scalar> scalars = Scalar.all(settings.values());
         fields = access.fields().stream()
@@ -148,7 +150,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
                     .findFirst();
             usual = fault.isPresent()
                     ? Optional.empty()
-                    : UsualRows.of(access, fields, numbers, separator, header, hasQuotes.orElse(true));
+                    : UsualRows.of(shared, fields, numbers, separator, header, hasQuotes.orElse(true));
         }
 
         /// The larger, the better the separator fits. Blanks also divide titles, so they must leave only names.

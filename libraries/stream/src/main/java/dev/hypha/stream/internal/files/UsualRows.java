@@ -10,12 +10,14 @@ import dev.hypha.stream.internal.files.values.Words;
 import dev.hypha.text.NumberColumn;
 import dev.hypha.text.Separator;
 import dev.hypha.text.internal.JoinedRows;
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the usual rows of a CSV file straight from their bytes: they have a cell for each column, no blanks around
@@ -24,18 +26,28 @@ import org.jspecify.annotations.Nullable;
 final class UsualRows {
     private static final int NONE = -1;
 
-    private final RecordAccess access;
+    /// What the files of one reader share. Equal keys of different files then are one string.
+    record Shared(RecordAccess access, MethodHandle constructor, ShortTexts texts) {
+        Shared(RecordAccess access) {
+            this(access, access.unboxedConstructor(), new ShortTexts());
+        }
+    }
+
+    private final MethodHandle constructor;
     private final CsvField[] fields;
     private final Class<?>[] types;
 
     /// The values of a row before its cells are read. Only optional fields have no column.
     private final Object[] absent;
 
-    private final ShortTexts texts = new ShortTexts();
+    private final ShortTexts texts;
     private final NumberColumn[] numbers;
     private final char separator;
     private final boolean hasQuotes;
     private final byte[][] header;
+
+    /// A bit for the length of each name in it.
+    private final long nameLengths;
 
     /// For each column, the field that it fills.
     private final int[] fieldOfColumn;
@@ -47,7 +59,7 @@ final class UsualRows {
     private final boolean[] isWhole;
 
     private UsualRows(
-            RecordAccess access,
+            Shared shared,
             List<CsvField> fields,
             List<NumberColumn> numbers,
             char separator,
@@ -55,13 +67,17 @@ final class UsualRows {
             int[] fieldOfColumn,
             boolean hasQuotes) {
         this.hasQuotes = hasQuotes;
-        this.access = access;
+        this.constructor = shared.constructor;
+        this.texts = shared.texts;
         this.fields = fields.toArray(CsvField[]::new);
-        this.types = access.fields().stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
+        this.types =
+                shared.access.fields().stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
         this.absent = Collections.nCopies(types.length, Optional.empty()).toArray();
         this.numbers = numbers.toArray(NumberColumn[]::new);
         this.separator = separator;
         this.header = header.stream().map(name -> name.getBytes(UTF_8)).toArray(byte[][]::new);
+        this.nameLengths =
+                Stream.of(this.header).mapToLong(name -> 1L << name.length).reduce(0, (all, bit) -> all | bit);
         this.fieldOfColumn = fieldOfColumn;
         this.firstUsed = IntStream.range(0, fieldOfColumn.length)
                 .filter(column -> fieldOfColumn[column] != NONE)
@@ -79,7 +95,7 @@ final class UsualRows {
     /// @param header one in which each field has one column, or none if it is optional
     /// @param numbers those of the fields
     static Optional<UsualRows> of(
-            RecordAccess access,
+            Shared shared,
             List<CsvField> fields,
             List<NumberColumn> numbers,
             Separator separator,
@@ -98,14 +114,16 @@ final class UsualRows {
         return separator.equals(Separator.BLANKS) || IntStream.of(fieldOfColumn).allMatch(field -> field == NONE)
                 ? Optional.empty()
                 : Optional.of(
-                        new UsualRows(access, fields, numbers, separator.sign(), header, fieldOfColumn, hasQuotes));
+                        new UsualRows(shared, fields, numbers, separator.sign(), header, fieldOfColumn, hasQuotes));
     }
 
     /// See [LineDecoder#decodeUsual].
     int read(byte[] bytes, int from, int until, List<Object> events) {
         int row = from;
+        Object[] values = absent.clone();
+        long[] wholes = new long[values.length];
         while (row < until && events.size() < Columns.ROWS) {
-            int next = readRow(bytes, row, bytes.length - Words.SLACK, events);
+            int next = readRow(bytes, row, bytes.length - Words.SLACK, values, wholes, events);
             if (next == NONE) {
                 break;
             }
@@ -115,8 +133,8 @@ final class UsualRows {
     }
 
     /// Returns where the next row begins, or [#NONE].
-    private int readRow(byte[] bytes, int from, int to, List<Object> events) {
-        @Nullable Object[] values = absent.clone();
+    private int readRow(byte[] bytes, int from, int to, Object[] values, long[] wholes, List<Object> events) {
+
         boolean hasLinesWithin = false;
         int at = from;
         for (int column = 0; column < fieldOfColumn.length; column++) {
@@ -125,9 +143,7 @@ final class UsualRows {
                     && at + digits < to
                     && bytes[at + digits] == separator
                     && numbers[fieldOfColumn[column]].takesDigits()) {
-                long number = Words.number(Words.at(bytes, at), digits);
-                values[fieldOfColumn[column]] =
-                        types[fieldOfColumn[column]] == long.class ? (Object) number : (Object) (int) number;
+                wholes[fieldOfColumn[column]] = Words.number(Words.at(bytes, at), digits);
                 at += digits + 1;
                 continue;
             }
@@ -160,19 +176,33 @@ final class UsualRows {
                 if (value == null) {
                     return NONE;
                 }
-                values[field] = value;
+                if (types[field] == long.class || types[field] == int.class) {
+                    wholes[field] = ((Number) value).longValue();
+                } else {
+                    values[field] = value;
+                }
             }
             at = end + quote + 1;
         }
         if (hasLinesWithin && JoinedRows.areIn(bytes, from, at, separator, fieldOfColumn.length)) {
             return NONE;
         }
-        @Nullable Object event = access.createOrNull(values);
+        @Nullable Object event = createOrNull(values, wholes);
         if (event == null) {
             return NONE;
         }
         events.add(event);
         return bytes[at - 1] == '\r' && bytes[at] == '\n' ? at + 1 : at;
+    }
+
+    private @Nullable Object createOrNull(Object[] values, long[] wholes) {
+        try {
+            return constructor.invokeExact(values, wholes);
+        } catch (RuntimeException | AssertionError e) {
+            return null; // the general way names the row
+        } catch (Throwable e) {
+            throw RecordAccess.unchecked(e);
+        }
     }
 
     /// The position of the next separator, quote, control character, or byte that is not of ASCII. It may be beyond the
@@ -238,6 +268,9 @@ final class UsualRows {
     }
 
     private boolean isInHeader(byte[] bytes, int from, int to) {
+        if ((nameLengths & 1L << (to - from)) == 0) {
+            return false;
+        }
         for (byte[] name : header) {
             if (name.length == to - from && Arrays.equals(name, 0, name.length, bytes, from, to)) {
                 return true;

@@ -26,10 +26,15 @@ public final class ShortTexts {
         if (known != null && known.first == first && known.second == second) {
             return known.text;
         }
+        // With a second place, two frequent texts seldom push each other out.
+        @Nullable Entry beside = entries[at ^ 1];
+        if (beside != null && beside.first == first && beside.second == second) {
+            return beside.text;
+        }
         String text = new String(bytes, from, length, ISO_8859_1);
         // Where texts never repeat, an entry for each would only make work for the garbage collector.
-        if (known == null || from % 16 == 0) {
-            entries[at] = new Entry(first, second, text);
+        if (known == null || beside == null || from % 16 == 0) {
+            entries[known != null && (beside == null || from % 32 == 0) ? at ^ 1 : at] = new Entry(first, second, text);
         }
         return text;
     }
