@@ -93,7 +93,7 @@ With a JDK that has no sources, it counts the manual.
   --seed N        decides which workers --chaos disturbs, how and for how long (default 1)
   --input PATH    a zip, a file or a directory of text to count instead
   --pattern GLOB  which files of the input to count (default *.java; for another input: all)
-  --shard-kb N    the text in one call, in KB (default 8192)
+  --shard-kb N    the text in one call, in KB (default 8192, or less for a small input)
   --top N         how many words to print (default 10)
   --keep          leave the workers running until Enter is pressed, to look at them
 

@@ -149,24 +149,24 @@ public final class Quickstart {
     private void warmUp(Corpus corpus, DistributedRuntime runtime) {
         out.print("Warm-up:  the beginning of the text, while the JVMs load and compile the code ... ");
         long begun = System.nanoTime();
-        driver(runtime).count(beginning(corpus), options.shardKb() * 1024, _ -> {});
+        driver(runtime).count(beginning(corpus), options.shardBytes(corpus), _ -> {});
         out.printf("%.1f s%n", secondsSince(begun));
     }
 
     private List<TextShard> beginning(Corpus corpus) {
-        return corpus.firstShards(options.shardKb() * 1024, Math.max(WARM_UP_SHARDS, options.nodes()));
+        return corpus.firstShards(options.shardBytes(corpus), Math.max(WARM_UP_SHARDS, options.nodes()));
     }
 
     private Count drive(Corpus corpus, DistributedRuntime runtime, Workers workers) {
         QuickstartOptions.Harm harm = options.harm();
         ShardDriver driver = driver(runtime);
         AtomicBoolean killed = new AtomicBoolean();
-        List<TextShard> shards = corpus.shards(options.shardKb() * 1024);
+        List<TextShard> shards = corpus.shards(options.shardBytes(corpus));
         long bytes = corpus.bytes();
         long begun = System.nanoTime();
         try (ProgressLine progress = ProgressLine.of(() -> driver.progress(bytes), out);
                 Chaos chaos = new Chaos(workers, harm.seed(), progress::print)) {
-            driver.count(shards, options.shardKb() * 1024, now -> {
+            driver.count(shards, options.shardBytes(corpus), now -> {
                 if (harm.chaos()) {
                     chaos.begin();
                 }
@@ -182,7 +182,7 @@ public final class Quickstart {
 
     private Count countAlone(Corpus corpus) {
         WordTally unusedAsThisIsTheWarmUp = countAlone(beginning(corpus));
-        List<TextShard> shards = corpus.shards(options.shardKb() * 1024);
+        List<TextShard> shards = corpus.shards(options.shardBytes(corpus));
         long begun = System.nanoTime();
         WordTally tally = countAlone(shards);
         return new Count(tally.words(), secondsSince(begun), tally, tally.shards());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param input the text to count
 /// @param pattern the pattern of its file names
 /// @param nodes the number of workers
-/// @param shardKb the size of the text of one call
+/// @param shardKb the size of the text of one call; 0 to choose it by the input
 /// @param top the number of words to print
 /// @param harm the faults of the workers during the count
 /// @param keep whether workers continue to run at the end
@@ -28,8 +28,15 @@ record QuickstartOptions(Path input, String pattern, int nodes, int shardKb, int
 
     private static final int SHARD_KB = 8192;
 
-    /// The manual is a hundredth of the JDK's sources.
-    private static final int MANUAL_SHARD_KB = 16;
+    /// A smaller input gets smaller shards, so that all workers have some.
+    private static final int SHARDS_PER_NODE_MIN = 12;
+
+    int shardBytes(Corpus corpus) {
+        return 1024
+                * (shardKb > 0
+                        ? shardKb
+                        : Math.clamp(corpus.bytes() / 1024 / nodes / SHARDS_PER_NODE_MIN, 1, SHARD_KB));
+    }
 
     static QuickstartOptions parse(String... arguments) {
         return parse(Path.of(System.getProperty("java.home"), "lib", "src.zip"), arguments);
@@ -68,9 +75,7 @@ record QuickstartOptions(Path input, String pattern, int nodes, int shardKb, int
         }
         Optional<Path> manual = input.equals(jdkSources) && !Files.exists(input) ? manual() : Optional.empty();
         input = manual.orElse(input);
-        if (shardKb == 0) {
-            shardKb = manual.isPresent() ? MANUAL_SHARD_KB : SHARD_KB;
-        }
+
         if (!Files.exists(input)) {
             throw new IllegalArgumentException(
                     input.equals(jdkSources)

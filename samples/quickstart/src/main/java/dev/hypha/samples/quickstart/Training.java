@@ -19,8 +19,9 @@ public final class Training {
     /// @throws IOException if the text cannot be read
     public static void main(String[] arguments) throws IOException {
         QuickstartOptions options = QuickstartOptions.parse(arguments);
-        int shardBytes = options.shardKb() * 1024;
-        List<TextShard> shards = Corpus.of(options.input(), options.pattern()).firstShards(shardBytes, SHARDS);
+        Corpus corpus = Corpus.of(options.input(), options.pattern());
+        int shardBytes = options.shardBytes(corpus);
+        List<TextShard> shards = corpus.firstShards(shardBytes, SHARDS);
         try (ClusterRuntime worker = ClusterRuntime.builder()
                         .cluster(CLUSTER)
                         .node("worker")

@@ -33,8 +33,7 @@ class QuickstartTest {
     @Test
     void workersAndSingleThreadAgree() throws Exception {
         writeText(20);
-        String said = SampleJvms.start(
-                        Quickstart.class, "--input", directory.toString(), "--shard-kb", "64", "--top", "3")
+        String said = SampleJvms.start(Quickstart.class, "--input", directory.toString(), "--top", "3")
                 .endsWith(0);
         assertTrue(said.contains("Equal: "), said);
         assertTrue(said.contains("worker-2="), said);
