@@ -9,6 +9,7 @@ import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A worker on another machine. One SSH connection brings the files that the host lacks, and then becomes the worker's
 /// input and output.
@@ -34,7 +35,8 @@ public record SshHost(SshTarget target, int port, List<String> javaOptions, Ship
             findOrSendJava(shell);
             String classCache = shell.call(
                     "share_classes",
-                    jars.ofHypha().stream().map(ShippedFile::name).toList());
+                    Stream.concat(Stream.of(linking()), jars.ofHypha().stream().map(ShippedFile::name))
+                            .toList());
             var _ = shell.call(
                     "start_worker",
                     WorkerMain.javaArguments(
@@ -47,6 +49,13 @@ public record SshHost(SshTarget target, int port, List<String> javaOptions, Ship
             shell.process().destroy();
             throw e;
         }
+    }
+
+    /// Classes that are linked in advance load sooner, but a JVM with other modules or an agent ignores their archive.
+    private String linking() {
+        return javaOptions.stream().anyMatch(each -> each.matches("(--|-javaagent|-agent).*"))
+                ? "-XX:-AOTClassLinking"
+                : "-XX:+AOTClassLinking";
     }
 
     private List<String> options(RemoteShell shell) throws InterruptedException {

@@ -88,10 +88,12 @@
         answer
     }
 
-    # share_classes JAR...: an option with which a worker starts sooner. The first worker that runs a call lists its
+    # share_classes LINKING JAR...: an option with which a worker starts sooner. The first worker that runs a call lists its
     # classes, and the next start makes an archive of them, for these very files and this Java.
     share_classes() {
-        name=$(printf '%032x-classes' "$(cd "$cache" && ls -i "$@" "$java/release" | cksum | cut -d ' ' -f 1)")
+        linking=$1
+        shift
+        name=$(printf '%032x-classes' "$(cd "$cache" && { echo "$linking"; ls -i "$@" "$java/release"; } | cksum | cut -d ' ' -f 1)")
         list=$(grep -ls dev/hypha/core/Invocation "$cache/$name".list.* | head -n 1)
         [ -z "$list" ] || archive_classes "$@" </dev/null >/dev/null 2>&1
         if [ -e "$cache/$name" ]; then
@@ -111,7 +113,7 @@
         jars=''
         for jar; do jars="$jars:$cache/$jar"; done
         "$java/bin/java" -Xshare:dump "-XX:SharedClassListFile=$draft/list" "-XX:SharedArchiveFile=$draft/$name" \
-            -XX:+AOTClassLinking --enable-native-access=ALL-UNNAMED -cp "${jars#:}" &&
+            "$linking" --enable-native-access=ALL-UNNAMED -cp "${jars#:}" &&
             mv -f "$draft/$name" "$cache" || touch "$cache/$name"
         rm -rf "$draft" "$cache/$name".list.*
     }
