@@ -1,6 +1,7 @@
 package dev.hypha.placement;
 
 import dev.hypha.NodeInfo;
+import dev.hypha.NodeLabels;
 import dev.hypha.Placement.Rules;
 import dev.hypha.Preference;
 import dev.hypha.Selector;
@@ -86,14 +87,19 @@ public final class Placer {
                 .filter(each -> NeedResources.isNeed(each.getKey()) && !has(node, each.getKey(), each.getValue()))
                 .sorted(Map.Entry.comparingByKey());
         return reportsAmounts(node)
-                ? unmet.map(each -> shortage(each.getKey(), node.resource(each.getKey()), each.getValue()))
+                ? unmet.map(each -> shortage(node, each.getKey(), each.getValue()))
                         .collect(Collectors.joining("; and "))
                 : "is of an earlier release, which knows no declared needs, and the call needs "
                         + unmet.map(each -> NeedResources.text(each.getKey(), each.getValue()))
                                 .collect(Collectors.joining(" and "));
     }
 
-    private static String shortage(String resource, long present, long needed) {
+    private static String shortage(NodeInfo node, String resource, long needed) {
+        if (resource.equals(NeedResources.PROCESS_MEMORY)
+                && !node.labels().containsKey(NodeLabels.resource(resource))) {
+            return "is of an earlier release, which cannot run a function with @OwnProcess; upgrade it";
+        }
+        long present = node.resource(resource);
         String has = NeedResources.text(resource, present);
         String needs = NeedResources.text(resource, needed);
         return "has " + has + " for calls, but the call needs "

@@ -13,6 +13,7 @@ import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.placement.Placer;
+import dev.hypha.spi.NeedResources;
 import dev.hypha.testkit.Probe;
 import java.util.List;
 import java.util.Map;
@@ -86,5 +87,18 @@ class NodeNeedsTest {
             String line = log.with(text).getFirst();
             assertTrue(line.startsWith("WARNING HYP-PLACE-004") && line.contains("waits for 10 MB of memory"), line);
         }
+    }
+
+    @Test
+    void aWorkerThatKnowsNoChildProcessesMustBeUpgraded() {
+        NodeInfo old = new NodeInfo(
+                new NodeId("old"),
+                Map.of("resource/hypha.processors", "2"),
+                List.of(),
+                true,
+                false,
+                NodeInfo.State.ACTIVE);
+        var rules = Placement.ANY.requiring(NeedResources.PROCESS_MEMORY, 1).rules();
+        assertTrue(Placer.refusal(old, rules).orElseThrow().endsWith("@OwnProcess; upgrade it"));
     }
 }

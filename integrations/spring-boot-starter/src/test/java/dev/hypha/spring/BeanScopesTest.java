@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.CallFailedException;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.annotations.OwnProcess;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.local.LocalRuntimeBuilder;
 import java.util.List;
@@ -162,6 +163,23 @@ class BeanScopesTest {
                 var handle = context.getBean(HyphaRuntime.class).spawn(BeanScopesTest_SheetCalls.getAsInt());
                 assertThrows(CallFailedException.class, handle::join);
             });
+        }
+    }
+
+    @OwnProcess
+    static class InChild {
+        @DistributedFunction
+        int rows() {
+            return 1;
+        }
+    }
+
+    @Test
+    void aBeanWhoseFunctionsRunInAChildIsAWarning() {
+        try (Warnings log = new Warnings()) {
+            application
+                    .withBean("parser", InChild.class)
+                    .run(_ -> assertHas(log.text(), "HYP-PROC-003", "'parser'", "@Value"));
         }
     }
 }

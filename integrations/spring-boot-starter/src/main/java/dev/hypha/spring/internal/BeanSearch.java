@@ -2,6 +2,7 @@ package dev.hypha.spring.internal;
 
 import dev.hypha.core.Catalogues;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spring.HyphaRuntime;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +27,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.NamedBeanHolder;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.ScopeNotActiveException;
+import org.springframework.util.ClassUtils;
 
 /// Finds the bean of each class that has functions. It skips classes without a bean: other nodes may have one.
 final class BeanSearch {
@@ -61,7 +64,24 @@ final class BeanSearch {
                 LOG.warn("{}", e.getMessage());
             }
         }
+        warnOfBeansInChildren();
         return found;
+    }
+
+    private void warnOfBeansInChildren() {
+        Set<String> classes = Catalogues.found().functions().stream()
+                .flatMap(each -> each instanceof ProcessFunction<?, ?> inChild
+                        ? Stream.of(inChild.owner().name())
+                        : Stream.empty())
+                .collect(Collectors.toSet());
+        for (String each : classes) {
+            for (String name : beans.getBeanNamesForType(ClassUtils.resolveClassName(each, null), true, false)) {
+                LOG.warn(
+                        "HYP-PROC-003 calls do not use the bean '{}': with @OwnProcess, each child makes its own {}, without @Value, @Autowired, @PostConstruct or advice. Pass what it needs as arguments or settings",
+                        name,
+                        each);
+            }
+        }
     }
 
     private <T> Optional<FunctionBean<T>> byClass(Class<T> type) {

@@ -184,6 +184,6 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
     private UnsupportedOperationException lacks(String what) {
         return new UnsupportedOperationException(
                 "HYP-PROC-003 " + function.name() + " runs in its own process, which has no " + what
-                        + "; move that part to a function of an ordinary class, and let it spawn this one");
+                        + "; move that part to a function of an ordinary class, which spawns this one and passes what it needs");
     }
 }
