@@ -76,16 +76,23 @@ final class ProcessorEffects implements Effects<Execution> {
         while (!due.isEmpty() && performing.compareAndSet(false, true)) {
             try {
                 for (@Nullable Runnable next = due.poll(); next != null; next = due.poll()) {
-                    ErrorGuard.untilMemory(next);
+                    perform(next);
                 }
                 if (!unflushed.isEmpty()) {
-                    ErrorGuard.untilMemory(flushing);
+                    perform(flushing);
                 }
-            } catch (RuntimeException e) {
-                guard.failed(e); // it concerns another call than that of this thread
+
             } finally {
                 performing.set(false);
             }
+        }
+    }
+
+    private void perform(Runnable effect) {
+        try {
+            ErrorGuard.untilMemory(effect);
+        } catch (RuntimeException e) {
+            guard.failed(e); // it concerns another call than that of this thread
         }
     }
 }
