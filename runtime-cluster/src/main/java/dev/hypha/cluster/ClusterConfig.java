@@ -252,7 +252,7 @@ public record ClusterConfig(
     ///
     /// @return the value of `quorum-members`; empty if all count
     public Set<NodeId> quorumMembers() {
-        return Stream.ofNullable(observation.settings().get(ConfigKey.QUORUM_MEMBERS.text()))
+        return Optional.ofNullable(observation.settings().get(ConfigKey.QUORUM_MEMBERS.text())).stream()
                 .flatMap(names -> Stream.of(names.split(",", -1)))
                 .map(NodeId::new)
                 .collect(Collectors.toUnmodifiableSet());

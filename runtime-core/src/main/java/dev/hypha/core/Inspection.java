@@ -255,9 +255,7 @@ public final class Inspection {
     public List<TaskId> parents(Collection<TaskId> ids) {
         Set<TaskId> wanted = Set.copyOf(ids);
         Stream<TaskId> waiting = node.executions().all().stream()
-                .filter(each -> each.isBlocked()
-                        && each.familyOrNull() instanceof Family family
-                        && !family.children().isEmpty())
+                .filter(each -> each.isBlocked() && !each.family().children().isEmpty())
                 .map(Execution::id);
         return Stream.concat(waiting, node.history().parents())
                 .filter(wanted::contains)

@@ -16,6 +16,7 @@ import dev.hypha.local.LocalRuntime;
 import dev.hypha.testkit.cluster.ClusterTest;
 import dev.hypha.testkit.cluster.Faults;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Checkout;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -284,5 +285,14 @@ class ClusterJobTest {
                 assertThrows(GraphException.class, () -> new Execution(0, 1, 2, "hash", 1, "")),
                 assertThrows(GraphException.class, () -> new Execution(1, 1, 2, "metis", 1, "")));
         executions.forEach(each -> assertEquals(GraphException.Kind.SPECIFICATION, each.kind()));
+    }
+
+    @Test
+    void theFirstJobOfKubernetesNeedsNoFolder() throws Exception {
+        JobSpec spec = JobFile.read(Checkout.file("deploy/kubernetes/first-job.yaml"));
+        assertFalse(spec.toString().contains("path"), spec::toString);
+        try (LocalRuntime runtime = LocalRuntime.builder().nodes(3).start()) {
+            assertEquals(20, GraphCluster.submit(runtime, spec).join().supersteps());
+        }
     }
 }

@@ -189,7 +189,7 @@ class StreamClusterTest {
         job.awaitRest();
         StreamCluster.submit(cluster.client(), spec("n, holds-worker: true").workers(3));
         feed(3);
-        synchronized (TestParts.class) {
+        synchronized (TestParts.HOLD) {
             source.send(0, View.of("", 1, 1));
             Await.until(() -> Thread.getAllStackTraces().values().stream()
                     .flatMap(Stream::of)

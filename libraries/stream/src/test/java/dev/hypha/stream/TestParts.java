@@ -20,6 +20,8 @@ import java.util.function.Function;
 public final class TestParts implements StreamExtension {
     static final Map<String, MemorySource> SOURCES = new ConcurrentHashMap<>();
     static final Map<String, MemorySink> SINKS = new ConcurrentHashMap<>();
+    /// With `holds-worker`, a worker that reads an event waits while a test has this monitor.
+    static final Object HOLD = new Object();
 
     @Override
     public Map<String, Function<Options, StreamProgram>> programs() {
@@ -56,9 +58,10 @@ public final class TestParts implements StreamExtension {
         return Map.of("list", options -> SINKS.computeIfAbsent(options.text("id"), _ -> new MemorySink()));
     }
 
-    /// Waits while a test has the monitor of this class.
-    private static synchronized boolean passes(View view) {
-        return view.user() >= 0;
+    private static boolean passes(View view) {
+        synchronized (HOLD) {
+            return view.user() >= 0;
+        }
     }
 
     static String job(Path folder) {

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
-/// Lists the options of `hypha node` in groups, and those first that every node needs.
 
+/// Lists the options of `hypha node` in groups, and those first that every node needs.
 final class NodeHelp {
     private static final List<String> FIRST =
             List.of("--listen", "--peer", "--class-path", "--config", "--name", "--cluster");

@@ -6,8 +6,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjLongConsumer;
-/// The inputs that wait beyond the windows of a node's scopes. Thread safe.
 
+/// The inputs that wait beyond the windows of a node's scopes. Thread safe.
 public final class ScopeInputs {
     private final Queue<Rest> waiting = new ConcurrentLinkedQueue<>();
 
