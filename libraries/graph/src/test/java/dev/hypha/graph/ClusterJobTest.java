@@ -290,7 +290,7 @@ class ClusterJobTest {
     @Test
     void theFirstJobOfKubernetesNeedsNoFolder() throws Exception {
         JobSpec spec = JobFile.read(Checkout.file("deploy/kubernetes/first-job.yaml"));
-        assertFalse(spec.toString().contains("path"), spec::toString);
+        assertFalse(spec.toString().contains("/"), spec::toString);
         try (LocalRuntime runtime = LocalRuntime.builder().nodes(3).start()) {
             assertEquals(20, GraphCluster.submit(runtime, spec).join().supersteps());
         }
