@@ -75,10 +75,39 @@ record DuckDbSql(Engines engines, Terms terms) implements Sql {
     public SqlReport stream(String text, List<? extends @Nullable Object> parameters, RowReceiver receiver)
             throws InterruptedException {
         List<@Nullable Object> values = Parameters.of(parameters);
-        try (Session session = engines.forQueries().borrow(Deadline.in(terms.within), terms.progress);
-                QueryTables tables = new QueryTables(engines, terms, session)) {
-            return new QueryRun(session, tables, ParsedQuery.of(session, text, values)).run(terms, receiver);
+        Deadline deadline = Deadline.in(terms.within);
+        SqlException failure;
+        try (Session session = engines.forQueries().borrow(deadline, terms.progress);
+                QueryTables tables = new QueryTables(engines, terms, session, true)) {
+            QueryRun run = new QueryRun(session, tables, ParsedQuery.of(session, text, values));
+            try {
+                return run.run(terms, receiver);
+            } catch (SqlException e) {
+                if (e.kind() != SqlException.Kind.WRONG || !tables.isTentative()) {
+                    throw e;
+                } else if (run.hasBegunResult()) {
+                    throw ofSomePartitions(e, "the option prune=no reads all");
+                }
+                failure = e;
+            }
         }
+        // Other partitions may have the column that is missing, or give it the type that the query expects.
+        try (Session session = engines.forQueries().borrow(deadline, terms.progress);
+                QueryTables tables = new QueryTables(engines, terms, session, false)) {
+            return new QueryRun(session, tables, ParsedQuery.of(session, text, values)).run(terms, receiver);
+        } catch (SqlException e) {
+            throw e.kind() == SqlException.Kind.WRONG
+                    ? e
+                    : ofSomePartitions(
+                            failure,
+                            "reading all has failed, and the option prune=yes does not try it: " + e.getMessage());
+        }
+    }
+
+    private static SqlException ofSomePartitions(SqlException failure, String remedy) {
+        return failure.kind()
+                .because(failure.reason() + "\nColumns and types come from the partitions that the query needs; "
+                        + remedy);
     }
 
     private Sql changing(Consumer<Terms> change) {

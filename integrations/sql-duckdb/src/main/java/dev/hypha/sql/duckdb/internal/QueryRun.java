@@ -33,6 +33,7 @@ final class QueryRun {
     private final Splitter splitter;
     private final ReportDraft report;
     private int filled;
+    private boolean hasBegunResult;
 
     QueryRun(Session session, QueryTables tables, ParsedQuery query) {
         this.session = session;
@@ -70,6 +71,10 @@ final class QueryRun {
         boolean truncated = session.stream(rest, terms.rowsMax, counted);
         report.step(ReportDraft.HERE, rest.sql().strip(), counted.rows, 0, begun);
         return report.report(truncated);
+    }
+
+    boolean hasBegunResult() {
+        return hasBegunResult;
     }
 
     private void createViews(Map<String, Source> sources) throws InterruptedException {
@@ -167,7 +172,7 @@ final class QueryRun {
     }
 
     /// Gives the columns the names that they have in the query as it was written, and counts the rows.
-    private static final class Renaming implements RowReceiver {
+    private final class Renaming implements RowReceiver {
         private final List<Column> written;
         private final RowReceiver receiver;
         private long rows;
@@ -179,6 +184,7 @@ final class QueryRun {
 
         @Override
         public void begin(List<Column> columns) {
+            hasBegunResult = true;
             receiver.begin(written.isEmpty() ? columns : written);
         }
 

@@ -35,12 +35,15 @@ final class QueryTables implements AutoCloseable {
     private final Engines engines;
     private final Terms terms;
     private final Session session;
+    private final boolean prunes;
     private final ReportDraft report = new ReportDraft();
     private final Optional<QueryCalls> calls;
     private final List<LocalTables.Lease> leases = new ArrayList<>();
     private @Nullable ClusterFiles files;
 
-    QueryTables(Engines engines, Terms terms, Session session) {
+    /// @param prunes whether columns may come from only the partitions that the query needs
+    QueryTables(Engines engines, Terms terms, Session session, boolean prunes) {
+        this.prunes = prunes;
         this.engines = engines;
         this.terms = terms;
         this.session = session;
@@ -48,6 +51,11 @@ final class QueryTables implements AutoCloseable {
         Duration patience = Collections.min(
                 List.of(terms.patience, terms.within.dividedBy(3).plusMillis(1)));
         this.calls = terms.runtime.map(runtime -> new QueryCalls(runtime, terms.user, patience, session.deadline()));
+    }
+
+    /// Whether partitions were left out that may have other columns or types.
+    boolean isTentative() {
+        return leases.stream().anyMatch(LocalTables.Lease::isTentative) || (files != null && files.isTentative());
     }
 
     ReportDraft report() {
@@ -118,13 +126,15 @@ final class QueryTables implements AutoCloseable {
             return Optional.of(open(own, used, query));
         }
         session.report(new Progress(0, 0, "waiting for the columns of " + name));
-        return Optional.of(new Source.Remote(all.describe(session, name, used, query)));
+        return Optional.of(new Source.Remote(
+                all.describe(session, name, used, Optional.of(query).filter(_ -> prunes))));
     }
 
     private Source open(FileTable table, Optional<Set<String>> used, Session.Statement query)
             throws InterruptedException {
         ColumnUse use = ColumnUse.of(used);
-        LocalTables.Lease described = engines.tables().open(table, use, Optional.of(query), () -> session);
+        LocalTables.Lease described =
+                engines.tables().open(table, use, Optional.of(query).filter(_ -> prunes), () -> session);
         leases.add(described);
         List<TableColumn> common = TableTypes.decide(session, List.of(described.facts()), report);
         leases.add(engines.tables().reopen(table, described, use.withTypes(common), session));

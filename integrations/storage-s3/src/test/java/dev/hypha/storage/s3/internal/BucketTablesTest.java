@@ -16,6 +16,7 @@ import dev.hypha.spi.internal.StoredObject;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlException;
+import dev.hypha.sql.SqlResult;
 import dev.hypha.stream.RunningStream;
 import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.View;
@@ -119,6 +120,40 @@ class BucketTablesTest {
         }
     }
 
+    @Test
+    void theClockChoosesPartitionsAndAMissingColumnIsLookedForInAll() throws Exception {
+        upload(folder, "SELECT 1 AS i, 5 AS rare, DATE '2001-01-01' AS day", "parquet, PARTITION_BY day");
+        upload(folder, "SELECT 2 AS i, DATE '2999-01-01' AS day", "parquet, PARTITION_BY day");
+        Path config =
+                Files.writeString(folder.resolve("node.yaml"), "{cluster: test, sql: {tables: {t: '" + top + "'}}}");
+        try (TestCluster cluster = TestCluster.start(1, ClusterTransport.TCP, 1, (name, node) -> {
+            if (!name.equals(TestCluster.CLIENT)) {
+                node.config(ClusterConfig.load(config, Map.of()));
+            }
+        })) {
+            Sql sql = Sql.of(cluster.client()).strict().waiting(ofMinutes(1));
+            for (String rest : List.of(
+                    "where day > current_date - 1",
+                    "where day >= now() - interval 1 day",
+                    "join (values (2)) v(i) using (i) where day between today() and '3000-01-01'")) {
+                assertEquals(
+                        List.of(List.of(1L)),
+                        sql.query("select count(*) from t " + rest).rows());
+                assertEquals(1, proxy.count(DOWNLOAD), rest);
+            }
+            assertHas(
+                    sql.query("from t where day = '2999-01-01'")
+                            .report()
+                            .notes()
+                            .toString(),
+                    "prune=no");
+            assertEquals(
+                    List.of(List.of(0L)),
+                    sql.query("select count(rare) from t where day = '2999-01-01'")
+                            .rows());
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"parquet", "csv", "parquet, WRITE_PARTITION_COLUMNS"})
     void leavingOutPartitionsChangesNoRows(String format) throws Exception {
@@ -135,6 +170,7 @@ class BucketTablesTest {
                     "select i from t where m = 9 or i = 1",
                     "select i, dropped from t where m not in ('01', '09')",
                     "select count(*) from t where m = '12'",
+                    "select count(t.dropped) from t join (values (1)) v(i) using (i) where m = '10'",
                     "select a.i, b.i from t a left join t b on a.i = b.i + 1 and b.m = '10' where a.m = '11'",
                     "with u as (select i, k as m from t) select i from u where m = '10'")) {
                 assertSameBag(
@@ -182,12 +218,12 @@ class BucketTablesTest {
                         .start();
                 Sql.Engine engine = Sql.startEngine(500_000_000)) {
             job.join();
-            assertEquals(
-                    List.of(List.of(2L)),
-                    engine.local()
-                            .with(FileTable.inBucket("t", top.toString()))
-                            .query("select count(*) from t where day = '1970-01-02'")
-                            .rows());
+            Server.put(top.resolve("earlier.jsonl"), "{\"page\":\"/\"}\n");
+            SqlResult day = engine.local()
+                    .with(FileTable.inBucket("t", top.toString()))
+                    .query("select count(*) from t where day = '1970-01-02'");
+            assertEquals(List.of(List.of(2L)), day.rows());
+            assertHas(day.report().notes().toString(), "earlier.jsonl are in no folder of a day");
             assertEquals(2, proxy.count(DOWNLOAD + "jsonl.gz"));
         }
     }

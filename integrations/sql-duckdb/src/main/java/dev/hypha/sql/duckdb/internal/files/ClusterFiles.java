@@ -31,6 +31,7 @@ public final class ClusterFiles {
     private final ReportDraft report;
     private final Map<NodeId, FileFunctions.Listing> listings = new TreeMap<>();
     private final Map<NodeId, Failure> unanswered = new TreeMap<>();
+    private boolean isTentative;
 
     /// A table of files on workers.
     ///
@@ -66,6 +67,11 @@ public final class ClusterFiles {
     /// The catalogue of the functions that this class calls.
     public static Catalogue catalogue() {
         return new FileFunctionsCatalogue();
+    }
+
+    /// Whether a worker has described only some partitions of a table.
+    public boolean isTentative() {
+        return isTentative;
     }
 
     /// The tables that the user may read.
@@ -152,7 +158,7 @@ public final class ClusterFiles {
     }
 
     /// Asks the holders of a table for its columns. They read text files that are new to them.
-    public Spread describe(Session session, String table, Optional<Set<String>> used, Session.Statement query)
+    public Spread describe(Session session, String table, Optional<Set<String>> used, Optional<Session.Statement> query)
             throws InterruptedException {
         List<NodeId> spares = new ArrayList<>(holders(table));
         boolean isSame = isSameOnAll(table);
@@ -179,6 +185,7 @@ public final class ClusterFiles {
         });
         List<TableColumn> columns = TableTypes.decide(session, facts, report);
         noteSharedFiles(table, answers.answered());
+        isTentative |= answers.answered().values().stream().anyMatch(FileFunctions.Description::isTentative);
         if (columns.stream().anyMatch(each -> each.type().contains(";"))) {
             throw SqlException.Kind.FILE.because(
                     "a type of " + table + " has a semicolon, which could end a statement; rename that field");
@@ -199,9 +206,10 @@ public final class ClusterFiles {
     }
 
     private static Call<FileFunctions.Description> question(
-            FileFunctions.Listing worker, String table, Optional<Set<String>> used, Session.Statement query) {
-        if (worker.prunes()) {
-            return FileFunctionsCalls.prepareQuery(table, used, query.sql(), Values.bytesOf(query.parameters()));
+            FileFunctions.Listing worker, String table, Optional<Set<String>> used, Optional<Session.Statement> query) {
+        if (worker.prunes() && query.isPresent()) {
+            return FileFunctionsCalls.prepareQuery(
+                    table, used, query.get().sql(), Values.bytesOf(query.get().parameters()));
         }
         return worker.prepares() ? FileFunctionsCalls.prepare(table, used) : FileFunctionsCalls.columns(table);
     }

@@ -87,7 +87,8 @@ final class FileFunctions {
             List<String> notes,
             Optional<Refusal> refusal,
             List<Long> fingerprints,
-            Optional<TableFacts> facts) {
+            Optional<TableFacts> facts,
+            boolean isTentative) {
         Description {
             facts = Objects.requireNonNullElse(facts, Optional.empty());
             fingerprints = Objects.requireNonNullElse(fingerprints, List.of()); // the third release sends none
@@ -180,9 +181,10 @@ final class FileFunctions {
                     alone.notes(),
                     Optional.empty(),
                     open.table().fingerprints(),
-                    Optional.of(facts));
+                    Optional.of(facts),
+                    open.isTentative());
         } catch (SqlException e) {
-            return new Description(List.of(), List.of(), Refusal.of(e), List.of(), Optional.empty());
+            return new Description(List.of(), List.of(), Refusal.of(e), List.of(), Optional.empty(), false);
         } finally {
             borrowed.forEach(Session::close);
         }

@@ -58,6 +58,7 @@ public final class LocalTables {
         private final OpenTable table;
         private Optional<ObjectCopies> downloads = Optional.empty();
         private List<String> notes = List.of();
+        private boolean isTentative;
 
         private Lease(OpenTable table) {
             this.table = table;
@@ -72,6 +73,11 @@ public final class LocalTables {
                     own.texts(),
                     own.appended(),
                     Stream.concat(notes.stream(), own.notes().stream()).toList());
+        }
+
+        /// Whether partitions were left out that a failed query should get.
+        public boolean isTentative() {
+            return isTentative;
         }
 
         public OpenTable table() {
@@ -102,6 +108,7 @@ public final class LocalTables {
                     files.choose(query, sessions, (variant, samples) -> columnsOf(variant, samples, use, sessions));
             Lease lease = fetch(new Key(files.table, ReadPath.current(), false), chosen, use, sessions);
             lease.notes = files.notes;
+            lease.isTentative = files.isTentative;
             return lease;
         } catch (FileSet.Refusal e) {
             throw SqlException.Kind.FILE.because(String.valueOf(e.getMessage()));

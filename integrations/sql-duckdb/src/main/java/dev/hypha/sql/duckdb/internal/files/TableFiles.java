@@ -48,6 +48,10 @@ final class TableFiles {
     final FileTable table;
 
     final List<String> notes;
+
+    /// Whether files were left out although the user has not asked for it, so that a failed query gets all.
+    boolean isTentative;
+
     private final FileSet set;
     private final ChosenFiles listed;
     private final FileOptions options;
@@ -63,6 +67,16 @@ final class TableFiles {
         options = FileOptions.of(given.options());
         isOfStream = listed.lastOfFolders().stream().anyMatch(each -> PathPartitions.isResultOfDay(each.below()));
         table = isOfStream && !given.options().containsKey(PATH_COLUMNS) ? withPathColumns(given, "yes") : given;
+        listed.lastOfFolders().stream()
+                .filter(this::lacksDay)
+                .findFirst()
+                .ifPresent(file -> notes.add("files such as " + file
+                        + " are in no folder of a day, so conditions on day miss their rows; compare their own times"));
+    }
+
+    /// Whether a stream has written a file before it sorted its results by day.
+    private boolean lacksDay(ListedFile file) {
+        return isOfStream && PathPartitions.of(file.folder()).isEmpty();
     }
 
     private static FileTable withPathColumns(FileTable table, String value) {
@@ -78,7 +92,10 @@ final class TableFiles {
         boolean prunes = options.prunes().orElse(ObjectPath.is(table.path()) || isOfStream || listed.hasTooMany());
         Optional<PartitionFolders> folders = prunes
                 ? PartitionFolders.of(
-                        listed.lastOfFolders(), TextOptions.of(table.options()).nulls())
+                        listed.lastOfFolders().stream()
+                                .filter(each -> !lacksDay(each))
+                                .toList(),
+                        TextOptions.of(table.options()).nulls())
                 : Optional.empty();
         if (folders.isEmpty() || statement.isEmpty()) {
             return checked(listed);
@@ -86,13 +103,19 @@ final class TableFiles {
         Session session = sessions.get();
         ParsedQuery query =
                 ParsedQuery.of(session, statement.get().sql(), statement.get().parameters());
-        PartitionFilter filter = new PartitionFilter(query, table.name());
-        List<ListedFile> samples = new ArrayList<>(folders.get().samples());
+        List<ListedFile> samples = folders.get().samples();
         Predicate<String> isNeeded = _ -> false;
         if (query.isDescription()) {
+            isTentative = options.prunes().isEmpty();
             noteSample("the columns of " + table.name() + " are those of " + samples.getFirst());
-        } else if (filter.restricts(folders.get().keys())) {
+        } else if (new PartitionFilter(query, table.name(), List.of(), session)
+                .restricts(folders.get().keys())) {
             List<TableColumn> columns = sampler.columnsOf(table, samples);
+            PartitionFilter filter = new PartitionFilter(
+                    query,
+                    table.name(),
+                    columns.stream().map(TableColumn::column).toList(),
+                    session);
             Set<String> needless = folders.get()
                     .needless(
                             filter,
@@ -101,12 +124,13 @@ final class TableFiles {
                                     .toList(),
                             session);
             isNeeded = folder -> !needless.contains(folder);
-            if (filter.namesOtherThan(columns.stream().map(TableColumn::column).toList())) {
-                samples.add(
-                        folders.get().all().getFirst().lastFile()); // old files may have a column that new ones lack
-            }
-            if (!needless.isEmpty() && !isOfStream && columns.stream().anyMatch(TableColumn::guessed)) {
-                noteSample("the types of " + table.name() + " are guessed from the partitions that the query needs");
+            isTentative = !needless.isEmpty() && options.prunes().isEmpty();
+            if (!needless.isEmpty()
+                    && !isOfStream
+                    && (query.columnsOf(table.name()).isEmpty()
+                            || columns.stream().anyMatch(TableColumn::guessed))) {
+                noteSample("the columns of " + table.name()
+                        + " and their types come from the partitions that the query needs");
             }
         } else {
             return checked(listed);

@@ -13,12 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Finds the partitions whose rows a query may need. DuckDB applies the query's own conditions to their values.
 public final class PartitionFilter {
     /// The session can still reach files, so only functions run that are known to touch none.
-    private static final Set<String> FUNCTIONS = Set.of(
+    static final Set<String> FUNCTIONS = Set.of(
             ("+ - * / // % || ~~ !~~ ~~* concat lower upper left right lpad substr substring starts_with contains "
                             + "year quarter month week day hour dayofweek isodow date_part date_trunc make_date strftime strptime trunc to_hours to_days to_weeks to_months to_years")
                     .split(" ", -1));
@@ -29,8 +28,13 @@ public final class PartitionFilter {
     private final ParsedQuery query;
     private final String table;
 
-    public PartitionFilter(ParsedQuery query, String table) {
-        this.query = query;
+    /// Finds the conditions.
+    ///
+    /// @param columns those of the table, as far as they are known
+    public PartitionFilter(ParsedQuery query, String table, List<Column> columns, Session session)
+            throws InterruptedException {
+        this.query = query.copy();
+        ClockConditions.add(this.query, columns, session);
         this.table = table;
     }
 
@@ -55,18 +59,6 @@ public final class PartitionFilter {
     public boolean restricts(Collection<String> keys) {
         return condition(keys.stream().map(key -> new Column(key, "VARCHAR")).toList())
                 .isPresent();
-    }
-
-    /// Whether the query seems to name a column of the table that is not among some.
-    public boolean namesOtherThan(List<Column> columns) {
-        Set<String> known = Stream.concat(
-                        columns.stream().map(each -> Trees.key(each.name())),
-                        Trees.all(query.tree()).map(node -> Trees.key(node.path("alias"))))
-                .collect(Collectors.toSet());
-        return query.tables().size() == 1
-                && !Trees.all(query.tree())
-                        .flatMap(node -> Trees.bareName(node).stream())
-                        .allMatch(known::contains);
     }
 
     /// Returns the places of the partitions that the query does not need.

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the expressions that depend only on one row of one table, so that the node with the row can compute them.
@@ -24,15 +25,21 @@ final class RowExpressions {
     private final Function<String, FunctionKind> functions;
 
     /// A join by `USING` gives a bare name to the values of two tables.
-    private final boolean needsAlias;
+    private final Set<String> joinedNames;
+
+    private final boolean hasNaturalJoin;
 
     RowExpressions(ParsedQuery.Reference reference, List<Column> columns, Function<String, FunctionKind> functions) {
         this.reference = reference;
         this.functions = functions;
         columns.forEach(each -> this.columns.put(Trees.key(each.name()), each));
-        needsAlias = Trees.own(reference.select().path("from_table"))
-                .anyMatch(node -> Trees.has(node, "using_columns")
-                        || node.path("ref_type").asText().equals("NATURAL"));
+        List<JsonNode> from = Trees.own(reference.select().path("from_table")).toList();
+        joinedNames = from.stream()
+                .flatMap(node -> Iterables.stream(node.path("using_columns")))
+                .map(Trees::key)
+                .collect(Collectors.toSet());
+        hasNaturalJoin =
+                from.stream().anyMatch(node -> node.path("ref_type").asText().equals("NATURAL"));
     }
 
     ParsedQuery.Reference reference() {
@@ -63,7 +70,7 @@ final class RowExpressions {
     Optional<Column> column(JsonNode expression) {
         JsonNode names = expression.path("column_names");
         boolean isOwn = names.size() == 1
-                ? !needsAlias
+                ? !hasNaturalJoin && !joinedNames.contains(Trees.key(names.get(0)))
                 : names.size() == 2 && Trees.key(names.get(0)).equals(reference.alias());
         return isOwn ? Optional.ofNullable(columns.get(Trees.key(names.get(names.size() - 1)))) : Optional.empty();
     }

@@ -108,6 +108,7 @@ public final class Splitter {
 
     /// Returns what nodes run for the rows of a table; empty if the query needs only its [#aggregates].
     public Optional<Fragment> rows(String table, List<Column> columns) throws InterruptedException {
+        ClockConditions.add(query, columns, session);
         List<RowExpressions> uses = usesOf(table, columns);
         if (uses.isEmpty()) {
             return Optional.empty();
