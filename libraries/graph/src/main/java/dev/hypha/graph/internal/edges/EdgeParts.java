@@ -13,13 +13,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 
 /// A graph whose edges or vertices may be in several files, as Spark and Hadoop write them. Each is read by itself.
 ///
@@ -89,18 +91,28 @@ public record EdgeParts(TextEdges source, List<Path> edges, List<Path> vertices,
 
     List<String> warnings() throws IOException {
         Set<String> warnings = new LinkedHashSet<>(notes);
-        Map<Boolean, Path> byHeader = new HashMap<>();
-        for (Path part : edges.stream().limit(CHECKED_MAX).toList()) {
-            warnings.addAll(readerOf(part).warnings());
-            if (edges.size() > 1) {
-                try (TextRows rows = readerOf(part).openEdges()) {
-                    byHeader.putIfAbsent(!rows.header().isEmpty(), part);
+        SequencedMap<Set<String>, Path> byHeader = new LinkedHashMap<>();
+        for (Path part : edges.size() == 1 ? List.<Path>of() : edges) {
+            try (TextRows rows = readerOf(part).openEdges()) {
+                if (rows.next()) {
+                    byHeader.putIfAbsent(new TreeSet<>(rows.header()), part);
                 }
             }
         }
+        // One part stands for all with its header.
+        (byHeader.isEmpty() ? edges.subList(0, 1) : byHeader.values())
+                .stream()
+                        .limit(CHECKED_MAX)
+                        .forEach(part -> warnings.addAll(readerOf(part).warnings()));
         if (byHeader.size() > 1) {
-            warnings.add(byHeader.get(true) + " has a header, which does not apply to " + byHeader.get(false)
-                    + "; give source.columns as numbers, such as 1,2, to read both alike");
+            warnings.add(byHeader.entrySet().stream()
+                    .limit(2)
+                    .map(each -> each.getValue() + " has "
+                            + (each.getKey().isEmpty() ? "no header" : "the columns " + each.getKey()))
+                    .collect(Collectors.joining(
+                            ", but ",
+                            "",
+                            "; both are read as edges, so choose the parts by a pattern, or give each the header")));
         }
         return List.copyOf(warnings);
     }
