@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -147,22 +148,30 @@ class StreamLawTest {
     void windowsCloseWhileABacklogIsRead() throws Exception {
         SplittableRandom random = new SplittableRandom(1);
         ObjectPath top = Server.newPrefix();
-        for (int hour = 0; hour < 40; hour++) { // the keys sort against the times
-            Server.store().save(top.resolve("k" + (99 - hour)), file(random, hour(random, hour, 0, 400), false, false));
+        for (int hour = 0; hour < 70; hour++) { // the keys sort against the times
+            Server.store()
+                    .save(top.resolve("k" + (99 - hour)), file(random, hour(random, hour, 0, 3000), false, false));
         }
         CompletableFuture<Proxy.Fault> closed = new CompletableFuture<>();
         Sink<Object> sink = _ -> _ -> closed.complete(Proxy.Fault.NONE);
         try (Proxy proxy = new Proxy()) {
-            // The later half is served a second time only after the first result.
-            proxy.rule = request ->
-                    request.matches(".*/k[67].") && proxy.count(request) > 1 ? closed.join() : Proxy.Fault.NONE;
+            // The second requests are answered in the order of the hours, and the last only after the first result.
+            AtomicLong events = new AtomicLong();
+            proxy.rule = request -> {
+                int hour = request.matches(".*/k..") && proxy.count(request) > 1
+                        ? 99 - Integer.parseInt(request.replaceFirst(".*k", ""))
+                        : 0;
+                Await.until(() -> events.get() >= 3000L * hour);
+                return hour == 69 ? closed.join() : Proxy.Fault.NONE;
+            };
             try (RunningStream job = counting(
-                            JsonLines.<View>inBucket(top.toString()).once(), in -> in)
+                            JsonLines.<View>inBucket(top.toString()).once(),
+                            in -> in.filter(_ -> events.incrementAndGet() > 0))
                     .sink("out", sink)
                     .workers(1)
                     .start()) {
                 assertEquals(0, job.join().late());
-                assertEquals(2, proxy.count(".*/k60"));
+                assertEquals(2, proxy.count(".*/k30"));
             }
         }
     }
@@ -173,7 +182,7 @@ class StreamLawTest {
         ObjectPath top = Server.newPrefix();
         Instant now = Instant.now();
         FileSource<View> source = JsonLines.<View>inBucket(top.toString()).listedEvery(ofMillis(200));
-        put(top.resolve("behind-1"), now.minus(ofHours(3)));
+        put(top.resolve("behind-1"), now.minus(ofHours(1)));
         put(top.resolve("current-1"), now);
         try (RunningStream both =
                 counting(source, in -> in.leftOutAfter(ofHours(2))).start()) {
@@ -182,7 +191,7 @@ class StreamLawTest {
                     counting(source.matching("current-*"), in -> in).start()) {
                 Await.value(() -> one.progress().explanation().toString(), text -> text.contains("the next upload"));
                 assertTrue(one.progress().eventTime().orElseThrow().isBefore(now));
-                assertTrue(both.progress().eventTime().orElseThrow().isBefore(now.minus(ofHours(3))));
+                assertTrue(both.progress().eventTime().orElseThrow().isBefore(now.minus(ofHours(1))));
             }
         }
     }

@@ -167,7 +167,8 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
                             ? "the next upload may have events of this time"
                             : "their last events were old, so more may follow")
                     + "; the clock waits for another " + span(seen.clockWait())
-                    + ", unless the program calls withClock");
+                    + ", unless the program calls " + (EventClock.waitsForUploads(plan) ? "leftOutAfter or " : "")
+                    + "withClock");
         }
         return Optional.of(
                 plan.inputs().stream().allMatch(InputRules::followsClock)

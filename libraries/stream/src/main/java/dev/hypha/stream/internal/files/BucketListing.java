@@ -65,7 +65,10 @@ final class BucketListing implements AutoCloseable {
                 if (count == 0) {
                     shared.warnings()
                             .warn(input.path() + " has no objects to read"
-                                    + (shared.settings().follows() ? " yet" : ""));
+                                    + (shared.settings().follows() ? " yet" : "")
+                                    + (input.path().key().matches("(?s).*[*?\\[{].*")
+                                            ? "; its wildcards count as letters, so move that part into 'pattern'"
+                                            : ""));
                 }
             }
             hasListed = true;

@@ -90,7 +90,7 @@ public final class BucketReader<T> implements Source.Reader<T> {
         context.positions()
                 .forEach(position -> ObjectMark.read(position, mark -> {
                     if (context.owns(mark.key())) {
-                        objects.keep(mark, name, System.nanoTime());
+                        objects.keep(mark, name, Long.MIN_VALUE, System.nanoTime(), false);
                     }
                 }));
     }
@@ -139,7 +139,7 @@ public final class BucketReader<T> implements Source.Reader<T> {
         for (BucketMail mail : all) {
             mail.objects().stream()
                     .filter(marks::take)
-                    .forEach(each -> arrivals.add(WaitingObject.of(input.path(), each)));
+                    .forEach(each -> arrivals.add(WaitingObject.of(input.path(), each, !hasListed)));
             if (mail.endsListing()) {
                 endListing();
             }
@@ -197,7 +197,7 @@ public final class BucketReader<T> implements Source.Reader<T> {
             receive(List.of(mail().get(context.worker())));
         }
         List<Source.Partition<T>> all = objects.rotate();
-        long time = listingDelay().isPresent() ? Long.MIN_VALUE : objects.backlog.time();
+        long time = listingDelay().isPresent() ? Long.MIN_VALUE : objects.time();
         delay().ifPresent(why ->
                 all.addFirst(new Unread<>("unread " + context.worker(), input.path() + " (" + why + ")", time)));
         return all;
@@ -211,7 +211,7 @@ public final class BucketReader<T> implements Source.Reader<T> {
     }
 
     private Optional<String> delay() {
-        return listingDelay().or(objects.backlog::delay);
+        return listingDelay().or(objects::delay);
     }
 
     @Override

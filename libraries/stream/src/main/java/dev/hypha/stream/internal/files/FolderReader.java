@@ -92,6 +92,11 @@ public final class FolderReader<T> implements Source.Reader<T> {
         }
         if (context.worker() == 0) {
             warnings.warnOf(listing.logs());
+            if ((!settings.startAt().isEmpty() || choice.folders() == FileChoice.Folders.BY_PATTERN)
+                    && listing.files().values().stream().noneMatch(FileStat::isWanted)) {
+                warnings.warn(settings.path() + " has no files to read" + (settings.follows() ? " yet" : "")
+                        + "; 'pattern' and 'start-at' apply to the paths below it");
+            }
         }
         takeListing();
     }

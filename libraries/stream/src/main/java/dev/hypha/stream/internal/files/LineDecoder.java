@@ -13,6 +13,8 @@ import java.util.Optional;
 public interface LineDecoder<T> {
     /// A line after which the following ones would be misread, so that it cannot be set aside.
     final class RestUnreadable extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
         RestUnreadable(String reason) {
             super(reason);
         }

@@ -46,7 +46,7 @@ final class ObjectBacklog {
 
     /// Lets other objects go first.
     void addFailed(WaitingObject object, String reason) {
-        failed.add(new WaitingObject(object.bytes(), object.time(), System.nanoTime()));
+        failed.add(new WaitingObject(object.bytes(), object.time(), System.nanoTime(), object.isOld()));
         trouble = reason;
     }
 
@@ -68,13 +68,16 @@ final class ObjectBacklog {
         }
     }
 
-    Optional<WaitingObject> next() {
+    /// @param heldAt where this worker holds event time until it opens another object
+    Optional<WaitingObject> next(long heldAt) {
         long now = System.nanoTime();
         if (!untimed.isEmpty()) {
             return Optional.of(untimed.remove());
         }
         boolean isTimedDue = !timed.isEmpty()
-                && (eventsAhead < AHEAD_MAX || timed.element().time() <= reached || now - movedNanos > PATIENCE_NANOS);
+                && (eventsAhead < AHEAD_MAX
+                        || Math.min(heldAt, timed.element().time()) <= reached
+                        || now - movedNanos > PATIENCE_NANOS);
         if (isTimedDue) {
             return Optional.of(timed.remove());
         }
@@ -87,11 +90,12 @@ final class ObjectBacklog {
         return untimed.size() + timed.size() + failed.size();
     }
 
-    /// The time up to which event time may advance.
+    /// The earliest time of the objects.
     long time() {
-        return untimed.isEmpty() && failed.isEmpty() && !timed.isEmpty()
-                ? timed.element().time()
-                : Long.MIN_VALUE;
+        if (size() == 0) {
+            return Long.MAX_VALUE;
+        }
+        return untimed.isEmpty() && failed.isEmpty() ? timed.element().time() : Long.MIN_VALUE;
     }
 
     Optional<String> delay() {

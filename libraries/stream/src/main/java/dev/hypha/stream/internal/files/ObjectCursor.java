@@ -88,8 +88,16 @@ final class ObjectCursor<T> implements Source.Partition<T>, TimedPartition {
         return seeksTime && time != Long.MIN_VALUE && !hasEnded;
     }
 
+    boolean isOfBacklog() {
+        return seeksTime || origin.isTimed();
+    }
+
     WaitingObject rest() {
-        return new WaitingObject(origin.bytes(), time, origin.sinceNanos());
+        return new WaitingObject(origin.bytes(), time, origin.sinceNanos(), origin.isOld());
+    }
+
+    long time() {
+        return time;
     }
 
     long events() {

@@ -9,9 +9,10 @@ import dev.hypha.stream.internal.data.ByteWriter;
 ///
 /// @param time that of the latest event that was read of it; [Long#MIN_VALUE] before the first
 /// @param sinceNanos when it was listed, or has failed
+/// @param isOld whether the first listing had it, so that it may have been there for long
 @SuppressWarnings("ArrayRecordComponent") // it is never compared
-record WaitingObject(byte[] bytes, long time, long sinceNanos) {
-    static WaitingObject of(ObjectPath top, StoredObject object) {
+record WaitingObject(byte[] bytes, long time, long sinceNanos, boolean isOld) {
+    static WaitingObject of(ObjectPath top, StoredObject object, boolean isOld) {
         return new WaitingObject(
                 new ByteWriter()
                         .text(top.relativize(object.path()))
@@ -19,7 +20,8 @@ record WaitingObject(byte[] bytes, long time, long sinceNanos) {
                         .text(object.etag())
                         .take(),
                 Long.MIN_VALUE,
-                System.nanoTime());
+                System.nanoTime(),
+                isOld);
     }
 
     StoredObject object(ObjectPath top) {
