@@ -4,55 +4,62 @@ import dev.hypha.core.internal.bridge.Heap;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Bounds the encoded bytes of the values that running calls have had decoded. A call that waits for a value lends out
 /// its slot, so without this all calls of a batch would hold their values at once. Thread safe.
 ///
-/// Only a reader without a value waits, so readers cannot wait for each other here. But one may wait for its children,
-/// or have dropped its value long ago. So while nothing moves, the oldest values stop counting one by one.
+/// A reader that has had a value decoded never waits again, so it can finish. But it may run for long, wait for its
+/// children, or have dropped its value. So the limit grows while nothing moves.
 final class DecodingBudget {
-    /// Objects take several times their encoded size, and a call may read several values.
+    /// The room is a small part of the free heap, because objects take several times their encoded size.
     static final DecodingBudget OF_JVM = new DecodingBudget(
             Runtime.getRuntime().maxMemory() / 16,
+            Runtime.getRuntime().maxMemory() / 3,
             Duration.ofSeconds(5),
-            () -> Heap.oldBytes() < Runtime.getRuntime().maxMemory() / 3);
+            () -> (Runtime.getRuntime().maxMemory() - Heap.oldBytes()) / 32);
 
     private static final Duration LOOK = Duration.ofMillis(50);
     /// A value with less than this part of the budget never waits.
     private static final int SMALL_PART = 256;
 
-    private final long bytesMax;
+    private final long step;
+    private final long ceiling;
     private final Duration patience;
-    private final BooleanSupplier heapHasRoom;
-    private final SequencedMap<ValueKey, Set<Object>> readersByValue = new LinkedHashMap<>();
+    private final LongSupplier heapRoom;
+    private final Map<ValueKey, Set<Object>> readersByValue = new HashMap<>();
+    private final Set<Object> unhindered = new HashSet<>();
     private final Map<Object, Set<ValueKey>> valuesByReader = new HashMap<>();
     private final SequencedSet<Waiter> waiting = new LinkedHashSet<>();
     private long bytes;
+    private long limit;
     private int loading;
     private long movedAt = System.nanoTime();
 
     private record Waiter(Object reader, ValueKey value, CountDownLatch admitted) {}
 
-    /// @param patience how long nothing must move before a value stops counting, although the heap has no room
-    DecodingBudget(long bytesMax, Duration patience, BooleanSupplier heapHasRoom) {
-        this.bytesMax = bytesMax;
+    /// @param step the first limit, and by how much it grows
+    /// @param ceiling up to here it grows whatever the heap shows, which includes garbage and cached values
+    /// @param patience how long nothing must move before a value passes, although the heap has no room
+    /// @param heapRoom how many encoded bytes surely fit
+    DecodingBudget(long step, long ceiling, Duration patience, LongSupplier heapRoom) {
+        this.step = step;
+        this.limit = step;
+        this.ceiling = ceiling;
         this.patience = patience;
-        this.heapHasRoom = heapHasRoom;
+        this.heapRoom = heapRoom;
     }
 
     boolean counts(ValueKey value) {
-        return !value.isFile() && value.bytes() >= bytesMax / SMALL_PART;
+        return !value.isFile() && value.bytes() >= step / SMALL_PART;
     }
 
     /// Waits until a reader may load a value. [#loaded] must follow, and at last [#release], even after an interrupt.
@@ -61,7 +68,7 @@ final class DecodingBudget {
         enter(waiter);
         try {
             while (!waiter.admitted.await(LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
-                forgetOldestIfStalled();
+                growIfStalled();
             }
         } catch (InterruptedException e) {
             leave(waiter);
@@ -70,7 +77,7 @@ final class DecodingBudget {
     }
 
     private synchronized void enter(Waiter waiter) {
-        if (valuesByReader.containsKey(waiter.reader) || readersByValue.containsKey(waiter.value)) {
+        if (unhindered.contains(waiter.reader) || readersByValue.containsKey(waiter.value)) {
             admit(waiter);
         } else {
             waiting.add(waiter);
@@ -90,35 +97,36 @@ final class DecodingBudget {
     }
 
     synchronized void release(Object reader) {
+        unhindered.remove(reader);
+        long before = bytes;
         for (ValueKey value : Objects.requireNonNullElse(valuesByReader.remove(reader), Set.<ValueKey>of())) {
             @Nullable Set<Object> readers = readersByValue.get(value);
             if (readers != null && readers.remove(reader) && readers.isEmpty()) {
-                forget(value);
+                readersByValue.remove(value);
+                bytes -= value.bytes();
             }
+        }
+        if (waiting.isEmpty()) {
+            limit = Math.min(limit, Math.max(before, bytes + step));
         }
         admitWaiting();
     }
 
-    private synchronized void forgetOldestIfStalled() {
+    private synchronized void growIfStalled() {
         long still = System.nanoTime() - movedAt;
         if (waiting.isEmpty() || still < LOOK.toNanos()) {
             return;
         }
-        if (still >= patience.toNanos() || (loading == 0 && heapHasRoom.getAsBoolean())) {
-            while (!fits(waiting.getFirst().value)) {
-                forget(readersByValue.sequencedKeySet().getFirst());
-            }
+        long wanted = waiting.getFirst().value.bytes();
+        long room = loading > 0 ? 0 : Math.max(ceiling - bytes, heapRoom.getAsLong());
+        if (wanted <= room || still >= patience.toNanos()) {
+            limit = bytes + Math.max(wanted, Math.min(room, step));
             admitWaiting();
         }
     }
 
-    private void forget(ValueKey value) {
-        readersByValue.remove(value);
-        bytes -= value.bytes();
-    }
-
     private boolean fits(ValueKey value) {
-        return bytes == 0 || bytes + value.bytes() <= bytesMax || readersByValue.containsKey(value);
+        return bytes == 0 || bytes + value.bytes() <= limit || readersByValue.containsKey(value);
     }
 
     private void admitWaiting() {
@@ -129,7 +137,10 @@ final class DecodingBudget {
     }
 
     private void admit(Waiter waiter) {
-        bytes += readersByValue.containsKey(waiter.value) ? 0 : waiter.value.bytes();
+        if (!readersByValue.containsKey(waiter.value)) {
+            bytes += waiter.value.bytes();
+            unhindered.add(waiter.reader);
+        }
         readersByValue.computeIfAbsent(waiter.value, _ -> new HashSet<>()).add(waiter.reader);
         valuesByReader.computeIfAbsent(waiter.reader, _ -> new HashSet<>()).add(waiter.value);
         loading++;

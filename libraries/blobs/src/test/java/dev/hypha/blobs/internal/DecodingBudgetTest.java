@@ -7,14 +7,14 @@ import dev.hypha.testkit.internal.Await;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class DecodingBudgetTest {
-    private final AtomicBoolean heapHasRoom = new AtomicBoolean();
-    private DecodingBudget budget = new DecodingBudget(100, Duration.ofDays(1), heapHasRoom::get);
+    private final AtomicLong heapRoom = new AtomicLong();
+    private DecodingBudget budget = new DecodingBudget(100, 100, Duration.ofDays(1), heapRoom::get);
 
     private boolean read(String reader, String value, int bytes) throws InterruptedException {
         budget.acquire(reader, new ValueKey(value, "", bytes, false));
@@ -54,11 +54,32 @@ class DecodingBudgetTest {
     void aParentDoesNotHoldUpItsChildrenForGood() throws Exception {
         read("parent", "first", 100);
         Future<Boolean> child = waiting("child", 100);
-        heapHasRoom.set(true);
+        heapRoom.set(100);
         assertTrue(child.get());
 
-        budget = new DecodingBudget(100, Duration.ofMillis(1), () -> false);
+        budget = new DecodingBudget(100, 100, Duration.ofMillis(1), () -> 0);
         read("parent", "first", 100);
         assertTrue(read("child", "second", 100));
+    }
+
+    @Test
+    void longCallsPassUpToTheCeilingThoughTheHeapLooksFull() throws Exception {
+        budget = new DecodingBudget(100, 500, Duration.ofDays(1), () -> 0);
+        for (int i = 0; i < 10; i++) {
+            read("call " + i, "value " + i, 50);
+        }
+        Future<Boolean> next = waiting("next", 50);
+        budget.release("call 0");
+        assertTrue(next.get());
+    }
+
+    @Test
+    void aCommonValueLetsNobodyPassWithOthers() throws Exception {
+        read("a", "common", 10);
+        read("b", "common", 10);
+        read("a", "own", 90);
+        Future<Boolean> next = waiting("b", 90);
+        budget.release("a");
+        assertTrue(next.get());
     }
 }
