@@ -110,7 +110,7 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
 
     /// Publishes changed labels and taints of this node to all nodes, including those that are not connected to it.
     synchronized void facts(UnaryOperator<NodeFacts> change) {
-        facts = change.apply(facts);
+        facts = quorum.marked(change.apply(facts));
         membership.factsChanged(facts);
     }
 

@@ -1,10 +1,13 @@
 package dev.hypha.cluster;
 
 import dev.hypha.ClusterView;
+import dev.hypha.NodeFacts;
 import dev.hypha.core.FencePolicy;
 import dev.hypha.core.Node;
 import dev.hypha.membership.QuorumPolicy;
 import dev.hypha.membership.Standing;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -47,6 +50,14 @@ final class QuorumGuard {
             case STATIC_OLDEST -> QuorumPolicy.oldest();
             case OFF -> QuorumPolicy.off();
         };
+    }
+
+    /// Adds the labels by which other workers know how this one counts. A program may have replaced all. For any
+    /// thread.
+    NodeFacts marked(NodeFacts facts) {
+        Map<String, String> labels = new HashMap<>(facts.labels());
+        labels.putAll(policy.labels());
+        return facts.runsCalls() ? facts.withLabels(labels) : facts;
     }
 
     /// Checks a new view. It can be repeated if there was no memory.
