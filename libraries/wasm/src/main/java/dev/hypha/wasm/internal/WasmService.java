@@ -1,9 +1,11 @@
 package dev.hypha.wasm.internal;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeInfo;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.wasm.HostFunctions;
 import java.util.concurrent.atomic.LongAdder;
@@ -33,7 +35,12 @@ public final class WasmService implements NodeService {
 
     private WasmService(NodeBridge node) {
         int count = (int) setting(node, WasmLibrary.THREADS);
-        threads = new GuestThreads(count == 0 ? Runtime.getRuntime().availableProcessors() : count);
+        long processors = node.nodesWithAmounts().stream()
+                .filter(NodeInfo::local)
+                .mapToLong(self -> self.resource(NeedResources.PROCESSORS))
+                .sum();
+        threads = new GuestThreads(
+                count == 0 ? Math.clamp(processors, 1, Runtime.getRuntime().availableProcessors()) : count);
         memoryBytes = setting(node, WasmLibrary.MEMORY_BYTES);
         hostFunctions = node.units().bound(HostFunctions.class).orElse(HostFunctions.NONE);
         node.metrics().provide(WasmLibrary.RUNNING.name(), threads::running);
