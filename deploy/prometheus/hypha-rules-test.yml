@@ -590,7 +590,7 @@ tests:
           - exp_labels: {severity: critical, job: hypha, hypha_job_name: views}
             exp_annotations:
               summary: "Stream views has failed"
-              description: "'hypha job status' has the cause, and 'hypha job resume' continues it."
+              description: "'hypha job status' has the cause. Resume the job, or cancel it."
       - eval_time: 50m
         alertname: HyphaStreamFailed
         exp_alerts: []
@@ -662,11 +662,7 @@ tests:
       - series: 'hypha_stream_checkpoint_age_seconds{job="hypha", hypha_job_name="views"}'
         values: "0+60x40 1x60"
       - series: 'hypha_stream_checkpoint_age_seconds{job="hypha", hypha_job_name="healthy"}'
-        values: "0+60x100"
-      - series: 'hypha_stream_read_total{job="hypha", hypha_job_name="views"}'
-        values: "0+9x100"
-      - series: 'hypha_stream_read_total{job="hypha", hypha_job_name="healthy"}'
-        values: "9x100"
+        values: "5x100"
     alert_rule_test:
       - eval_time: 30m
         alertname: HyphaCheckpointOld
@@ -674,7 +670,7 @@ tests:
           - exp_labels: {severity: warning, job: hypha, hypha_job_name: views}
             exp_annotations:
               summary: "Stream views has no checkpoint of the last 15 minutes"
-              description: "A loss would repeat all work since then. Check its store."
+              description: "A step hangs, or the store fails. 'hypha job status' says which."
       - eval_time: 50m
         alertname: HyphaCheckpointOld
         exp_alerts: []
@@ -683,13 +679,13 @@ tests:
     interval: 1m
     input_series:
       - series: 'hypha_stream_late{job="hypha", hypha_job_name="views"}'
-        values: "0x9 4x90"
+        values: "4x59 9x40"
       - series: 'hypha_stream_late{job="hypha", hypha_job_name="healthy"}'
-        values: "9x9 4x90"
+        values: "0x100"
     alert_rule_test:
-      - eval_time: 15m
+      - eval_time: 5m
         alertname: HyphaLateEvents
-        exp_alerts:
+        exp_alerts: &late
           - exp_labels: {severity: warning, job: hypha, hypha_job_name: views}
             exp_annotations:
               summary: "Stream views gets late events"
@@ -697,3 +693,6 @@ tests:
       - eval_time: 50m
         alertname: HyphaLateEvents
         exp_alerts: []
+      - eval_time: 65m
+        alertname: HyphaLateEvents
+        exp_alerts: *late

@@ -379,7 +379,7 @@ groups:
           severity: critical
         annotations:
           summary: "Stream {{ $labels.hypha_job_name }} has failed"
-          description: "'hypha job status' has the cause, and 'hypha job resume' continues it."
+          description: "'hypha job status' has the cause. Resume the job, or cancel it."
 
       # Nobody needs to run a graph job again, so this ends after an hour.
       - alert: HyphaGraphJobFailed
@@ -410,20 +410,20 @@ groups:
           summary: "Stream {{ $labels.hypha_job_name }} publishes no results"
           description: "'hypha job status' says what it waits for, such as a sink or a store."
 
-      # A stream without input needs no checkpoint.
       - alert: HyphaCheckpointOld
-        expr: >-
-          max by (job, hypha_job_name) (hypha_stream_checkpoint_age_seconds > 900
-          and increase(hypha_stream_read_total[10m]) > 0)
+        expr: max by (job, hypha_job_name) (hypha_stream_checkpoint_age_seconds) > 900
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "Stream {{ $labels.hypha_job_name }} has no checkpoint of the last 15 minutes"
-          description: "A loss would repeat all work since then. Check its store."
+          description: "A step hangs, or the store fails. 'hypha job status' says which."
 
       - alert: HyphaLateEvents
-        expr: max by (job, hypha_job_name) (delta(hypha_stream_late[15m])) > 0
+        expr: >-
+          max by (job, hypha_job_name) (delta(hypha_stream_late[15m])) > 0
+          or (max by (job, hypha_job_name) (hypha_stream_late) > 0
+          unless max by (job, hypha_job_name) (last_over_time(hypha_stream_late[1h] offset 15m)))
         labels:
           severity: warning
         annotations:

@@ -15,6 +15,7 @@ import dev.hypha.testkit.coordination.Eventually;
 import dev.hypha.testkit.internal.Await;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -114,6 +115,12 @@ class StreamClusterTest {
         for (int workers : List.of(3, 1)) {
             job.pause();
             job.awaitRest();
+            if (workers == 1) { // no alert may fire for a paused job
+                Instant saved = job.status().progress().checkpointAt().orElseThrow();
+                Await.until(() -> Instant.now().isAfter(saved.plusSeconds(1)));
+                assertEquals(Map.of("views", 0L), metric("checkpoint.age"));
+                assertEquals(Map.of("views", 0L), metric("waiting"));
+            }
             job.resume(spec -> spec.workers(workers));
             feed(workers);
         }
@@ -177,10 +184,12 @@ class StreamClusterTest {
     }
 
     @Test
-    void theCauseOfAFailureReachesTheClient() {
+    void theCauseOfAFailureReachesTheClient() throws InterruptedException {
         source.send(1, Broken.of("line 3", "it is no JSON", new byte[0]));
         assertHas(assertThrows(StreamException.class, job::join), "HYP-STREAM-005 the input 'in' cannot read line 3");
         Await.until(() -> ofAllNodes("failed").contains(1L));
+        job.cancel();
+        Await.until(() -> ofAllNodes("failed").equals(List.of(0L)));
     }
 
     @Test

@@ -51,6 +51,8 @@ final class Master {
         private Instant heard;
         private Instant driven;
         private @Nullable JobNews news;
+        /// The ended record for which a cancel has come.
+        private @Nullable JobRecord givenUp;
 
         Job(JobRecord record, Instant now) {
             this.record = record;
@@ -92,11 +94,13 @@ final class Master {
         return slots.has(node);
     }
 
-    /// For each name, 1 if its newest job has failed, and else 0.
+    /// For each name, 1 if its newest job has failed and was not cancelled since, and else 0.
     Map<String, Long> failedByName() {
         Map<String, Long> failed = new HashMap<>();
         jobs.values()
-                .forEach(job -> failed.put(job.record.plan().name(), job.record.state() == JobState.FAILED ? 1L : 0L));
+                .forEach(job -> failed.put(
+                        job.record.plan().name(),
+                        job.record.state() == JobState.FAILED && !job.record.equals(job.givenUp) ? 1L : 0L));
         return failed;
     }
 
@@ -287,6 +291,7 @@ final class Master {
 
     private void cancel(Job job, Instant now) {
         if (job.record.state().isEnd()) {
+            job.givenUp = job.record;
             return;
         }
         if (isDriven(job, now)) {

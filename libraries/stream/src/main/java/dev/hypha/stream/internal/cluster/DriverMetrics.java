@@ -31,7 +31,9 @@ final class DriverMetrics implements Measurements {
                         "late", progress -> Optional.of(progress.late()),
                         "broken", progress -> Optional.of(progress.broken()),
                         "lag", progress -> progress.eventTime().map(DriverMetrics::age),
-                        "checkpoint.age", progress -> progress.checkpointAt().map(DriverMetrics::age))
+                        "checkpoint.age",
+                                progress -> progress.checkpointAt()
+                                        .map(at -> progress.phase() == Phase.PAUSED ? 0 : age(at)))
                 .forEach((name, value) -> metrics.gauge(
                         "hypha.stream." + name,
                         () -> Optional.of(current.get())
@@ -65,6 +67,7 @@ final class DriverMetrics implements Measurements {
 
     @Override
     public void entered(Phase phase) {
+
         isWaiting = phase == Phase.STARTING || phase == Phase.RECOVERING;
         if (recovery != null && !isWaiting) {
             if (phase == Phase.RUNNING) {
