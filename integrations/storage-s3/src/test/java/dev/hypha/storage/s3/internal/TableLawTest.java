@@ -33,11 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// A table has the rows, notes and errors of one small file when it is padded, compressed, split into files,
 /// reordered, queried again, spread over nodes, or put into a bucket. Only the places and examples in messages differ.
 ///
-/// `-Dhypha.test.seed=N -Dhypha.sql.tables=1` repeats one table.
+/// `-Dhypha.test.seed=N -Dhypha.sql.tables=1` repeats a table.
 @Tag("process")
 @Tag("trial")
 class TableLawTest {
     private static final int TABLES = Integer.getInteger("hypha.sql.tables", Trial.size(16, 2_000));
+
+    private static final long SEED_WITH_EMPTY_NODE = 244;
 
     /// The one exception: files that contradict each other keep their own decimal signs.
     private static final String CONTRADICTION = "the files disagree on the decimal sign";
@@ -53,7 +55,7 @@ class TableLawTest {
         S3Storage.configure(
                 Server.settings("cache-folder", folder.resolve("cache").toString()));
         Map<Long, UntidyTable> tables = new TreeMap<>();
-        LongStream.range(Trial.SEED, Trial.SEED + TABLES)
+        LongStream.concat(LongStream.range(Trial.SEED, Trial.SEED + TABLES), LongStream.of(SEED_WITH_EMPTY_NODE))
                 .forEach(seed -> tables.put(seed, UntidyTable.of(new SplittableRandom(seed))));
         List<ClusterConfig> configs = new ArrayList<>(List.of(config("east", tables), config("west", tables)));
         try (TestCluster cluster = TestCluster.start(2, ClusterTransport.TCP, 1, (name, node) -> {
@@ -162,7 +164,10 @@ class TableLawTest {
 
     private String withoutExamples(String message) {
         return message.replaceAll(" ?on node [\\w-]+:?", "")
-                .replaceAll("(s3://|\\S*" + Pattern.quote(folder.getFileName().toString()) + ")[^\\s;,]*", "FILE")
+                .replaceAll(
+                        "(?<!\\S)(s3://|\\S*"
+                                + Pattern.quote(folder.getFileName().toString()) + ")[^\\s;,]*",
+                        "FILE")
                 .replaceAll("line \\d+", "LINE")
                 .replaceAll("(has|:) '[^']*'", "$1 VALUE")
                 .replaceAll("(read as|for|or) -?\\d[\\d.]*", "$1 NUMBER")

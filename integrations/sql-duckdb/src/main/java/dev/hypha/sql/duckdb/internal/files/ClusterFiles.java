@@ -174,15 +174,19 @@ public final class ClusterFiles {
         answers.unanswered().forEach((node, failure) -> report.missing(table, node, failure.message()));
         report.requireSome(table, !answers.answered().isEmpty());
         List<TableFacts> facts = new ArrayList<>();
+        List<TableFacts> onlyDeclared = new ArrayList<>();
         answers.answered().forEach((node, description) -> {
             description.refusal().ifPresent(refusal -> {
                 throw refusal.from(node);
             });
-            facts.add(description
-                    .facts()
-                    .orElseGet(() -> new TableFacts(description.columns(), List.of(), List.of(), description.notes()))
-                    .on(node));
+            (description.lacksFiles() ? onlyDeclared : facts)
+                    .add(description
+                            .facts()
+                            .orElseGet(() ->
+                                    new TableFacts(description.columns(), List.of(), List.of(), description.notes()))
+                            .on(node));
         });
+        facts.addAll(onlyDeclared); // the files decide on the order of columns
         List<TableColumn> columns = TableTypes.decide(session, facts, report);
         noteSharedFiles(table, answers.answered());
         isTentative |= answers.answered().values().stream().anyMatch(FileFunctions.Description::isTentative);
@@ -197,7 +201,7 @@ public final class ClusterFiles {
                     .filter(each -> !own.contains(each.key()))
                     .map(TableColumn::name)
                     .toList();
-            if (!own.isEmpty() && !lacking.isEmpty()) {
+            if (!own.isEmpty() && !description.lacksFiles() && !lacking.isEmpty()) {
                 report.note("the files of " + table + " on node " + node + " lack the columns " + lacking
                         + ", which are NULL in their rows");
             }

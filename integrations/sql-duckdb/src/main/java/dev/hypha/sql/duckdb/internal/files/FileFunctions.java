@@ -93,6 +93,10 @@ final class FileFunctions {
             facts = Objects.requireNonNullElse(facts, Optional.empty());
             fingerprints = Objects.requireNonNullElse(fingerprints, List.of()); // the third release sends none
         }
+
+        boolean lacksFiles() {
+            return facts.isPresent() && fingerprints.isEmpty();
+        }
     }
 
     /// The result of a fragment, as a Parquet file.
