@@ -10,7 +10,6 @@ import dev.hypha.spi.internal.Services;
 import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.internal.cluster.Staffing;
 import dev.hypha.stream.internal.data.Erasure;
-import dev.hypha.stream.internal.files.Buckets;
 import dev.hypha.stream.internal.operator.Partitions;
 import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.plan.Plan;
@@ -142,7 +141,7 @@ final class SpecReader {
             throw Plan.mistake(String.join("; ", problems));
         }
         plan.orElseThrow().choose(defaults);
-        Buckets.checking(isSubmitted, () -> PlanCheck.check(plan.orElseThrow(), delivery));
+        PlanCheck.check(plan.orElseThrow(), delivery, isSubmitted);
         return new Parts(plan.orElseThrow(), state.orElseThrow());
     }
 

@@ -24,6 +24,7 @@ import dev.hypha.stream.connect.FileSink;
 import dev.hypha.stream.connect.Generator;
 import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,8 +104,12 @@ class BucketTablesTest {
     }
 
     @Test
-    void aQueryForOneOf700DaysFetchesOneOtherObject() throws Exception {
-        upload(folder, "SELECT i, DATE '2025-01-01' + i::int AS day FROM range(700) r(i)", "parquet, PARTITION_BY day");
+    @Tag("trial")
+    void aQueryForOneOfManyDaysFetchesOneOtherObject() throws Exception {
+        upload(
+                folder,
+                "SELECT i, DATE '2025-01-01' + i::int AS day FROM range(" + Trial.size(30, 700) + ") r(i)",
+                "parquet, PARTITION_BY day");
         try (Sql.Engine engine = Sql.startEngine(500_000_000)) {
             Sql sql = engine.local().with(FileTable.inBucket("t", top.toString()));
             assertEquals(2, sql.query("describe t").rows().size());

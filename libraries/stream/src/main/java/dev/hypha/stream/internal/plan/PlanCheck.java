@@ -3,6 +3,7 @@ package dev.hypha.stream.internal.plan;
 import dev.hypha.stream.Delivery;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.internal.data.Erasure;
+import dev.hypha.stream.internal.files.Buckets;
 import dev.hypha.stream.spi.TransactionalSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,11 @@ import java.util.stream.Stream;
 /// Checks that the sources and sinks of a job fit its program and its delivery.
 public final class PlanCheck {
     private PlanCheck() {}
+
+    /// As [#check(Plan, Delivery)], but asks no bucket again about a job that was accepted before.
+    public static void check(Plan plan, Delivery delivery, boolean isAccepted) {
+        Buckets.checking(isAccepted, () -> check(plan, delivery));
+    }
 
     /// Refuses a job that cannot run, with all reasons.
     public static void check(Plan plan, Delivery delivery) {
