@@ -220,8 +220,8 @@ public interface Durable extends Submitter {
         throw new UnsupportedOperationException("publish");
     }
 
-    /// Marks changed code, so that it does not apply to the past. Every run gets the same answers. In a loop, each
-    /// turn has its own.
+    /// Marks changed code, so that it does not apply to the past. The first answer for a name holds until the
+    /// workflow ends or continues as new. In a loop, put the number of the turn into the name.
     ///
     /// @param name that of the change, 1 to 256 characters
     /// @return false if the workflow has passed this place with code that lacked the marker
@@ -235,8 +235,8 @@ public interface Durable extends Submitter {
     /// Its steps, waits and compensations are deleted.
     ///
     /// @param <R> the type of the result
-    /// @param next a call of the same function or of an overload, with the state as arguments, and with its own
-    ///     options
+    /// @param next a call of the same function or of an overload, with the state as arguments. Without a retry
+    ///     policy it keeps the current one; its other options are its own
     /// @return never: an `Error` unwinds the function
     /// @throws InterruptedException if the current call is stopped; let it escape
     default <R> R continueAsNew(Call<R> next) throws InterruptedException {

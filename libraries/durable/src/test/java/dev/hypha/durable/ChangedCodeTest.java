@@ -6,11 +6,15 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
 import dev.hypha.CallFailedException;
 import dev.hypha.TaskContext;
-import java.util.Collections;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +30,7 @@ class ChangedCodeTest extends WithWorkers {
     private static void markedFee(int month) throws InterruptedException {
         Durable durable = Durable.current();
         Call<String> fee = once("fee");
-        if (durable.patched("fee")) {
+        if (durable.patched("fee " + month)) {
             durable.step("fee " + month, fee).join();
         }
     }
@@ -81,7 +85,7 @@ class ChangedCodeTest extends WithWorkers {
             assertFalse(log.text().contains("HYP-DUR-028"), log::text);
         }
         assertEquals(2, scripts.starts("fee"));
-        assertEquals(1, Collections.frequency(timeline("plan"), "marker fee recorded"));
+        assertTrue(timeline("plan").contains("marker fee 3 recorded"));
     }
 
     @Test
@@ -112,22 +116,96 @@ class ChangedCodeTest extends WithWorkers {
         assertEquals(0, scripts.starts("by cheque"));
     }
 
-    @Test
-    void aForcedRetryLeavesTheBranchOfItsFailure() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRetryLeavesTheBranchOfItsFailure(boolean force) throws Exception {
         start();
         failAlways("ship");
         submitParent("order", () -> {
                     try {
                         step("ship");
                     } catch (CallFailedException e) {
-                        step("tell");
+                        if (Durable.current().patched("pause")) {
+                            Durable.current().sleep("pause", Duration.ZERO);
+                        }
+                        if (force) {
+                            step("tell");
+                        }
                         throw e;
                     }
                     return String.valueOf(Durable.current().patched("mail"));
                 })
                 .outcome();
         scripts.define("ship", () -> "");
-        durable.operator().forceRetry("order");
+        if (force) {
+            durable.operator().forceRetry("order");
+        } else {
+            durable.operator().retry("order");
+        }
         assertEquals("true", join("order"));
+    }
+
+    @Test
+    void aMovedStepRunsOnce() throws Exception {
+        start();
+        submitParent("order", () -> signal("go") + step("charge"));
+        awaitRest("order", "'go'");
+        scripts.define(
+                "order",
+                () -> (Durable.current().patched("early") ? step("charge") : "")
+                        + signal("go")
+                        + (Durable.current().patched("early") ? "" : step("charge")));
+        deploy();
+        durable.signal("order", "go", "then ");
+        assertEquals("then charge done", join("order"));
+    }
+
+    @Test
+    void aMarkerAppliesAfterTheLastWaitWasRemoved() throws Exception {
+        start();
+        submitParent("plan", () -> signal("trial"));
+        awaitRest("plan", "'trial'");
+        release(_ -> {});
+        deploy();
+        durable.signal("plan", "trial", "over");
+        awaitRest("plan", "'month 0'");
+        release(ChangedCodeTest::markedFee);
+        enterMonth(1);
+        assertEquals(1, scripts.starts("fee"));
+    }
+
+    @Test
+    void aMarkerAtTheEndOfTheHistoryCanBeDropped() throws Exception {
+        start();
+        Callable<Submitted<String>> late = () -> Durable.current().step("late", once("late"), Start.after(ofDays(1)));
+        submitParent("order", () -> {
+            Submitted<String> step = late.call();
+            return Durable.current().patched("fee") + step.join();
+        });
+        awaitRest("order", "late'");
+        scripts.define("order", () -> late.call().join() + ", " + step("fee"));
+        deploy();
+        advance(ofDays(1));
+        assertEquals("late done, fee done", join("order"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMarkerKnowsWhetherAStepHasFollowedTheCheckpoint(boolean hasFollowed) throws Exception {
+        start();
+        CountDownLatch works = new CountDownLatch(1);
+        submitParent("order", () -> {
+            step("first");
+            TaskContext.current().checkpoint(new Scripts.Position(1));
+            if (hasFollowed) {
+                step("old");
+            }
+            works.countDown();
+            return new CompletableFuture<String>().get();
+        });
+        works.await();
+        scripts.define("order", () -> step(Durable.current().patched("bank") ? "new" : "old"));
+        deploy();
+        assertEquals(hasFollowed ? "old done" : "new done", join("order"));
     }
 }

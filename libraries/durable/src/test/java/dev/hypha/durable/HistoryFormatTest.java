@@ -4,8 +4,9 @@ import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
 import static java.time.Duration.ofHours;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.TaskContext;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Fixtures;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ class HistoryFormatTest extends WithWorkers {
                                 .orElseThrow()
                         + signal("go"));
         scripts.define("saga", () -> {
+            TaskContext.current().checkpoint(new Scripts.Position(1));
             durable.compensate("drop", once("drop"));
             durable.compensate("refund", once("refund"));
             durable.withdrawCompensation("refund");
@@ -81,7 +83,8 @@ class HistoryFormatTest extends WithWorkers {
         List<String> stored = database.sql(answers);
         assertEquals(Optional.of(1), durable.query("basket", "items", Integer.class));
         assertEquals(Optional.of("thanks"), durable.ask("basket", "item", "1", "tea", String.class, FOR_EVER));
-        assertFalse(durable.send("basket", "item", "3", "rice"));
+        assertTrue(durable.send("basket", "item", "3", "rice"));
+        assertTrue(timeline("basket").contains("message item/3 deferred"));
         Submitted<String> basket = durable.submit("basket", repeatable("old"));
         List.of("basket", "asker").forEach(id -> durable.signal(id, "go", "!"));
         assertEquals("true true !", basket.join());

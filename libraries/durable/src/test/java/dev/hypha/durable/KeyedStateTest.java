@@ -1,6 +1,7 @@
 package dev.hypha.durable;
 
 import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static java.time.Duration.ofMinutes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,7 +35,10 @@ class KeyedStateTest extends WithWorkers {
             for (int i = 0; i < accounts; i++) {
                 assertEquals(
                         Optional.of(sent * (sent + 1L) / 2),
-                        durable.ask("a" + i, "book", "look " + sent, 0, Long.class, FOR_EVER));
+                        durable.ask("a" + i, "book", "look " + sent, 0, Long.class, ofMinutes(2)),
+                        () -> durable.operator()
+                                .list(CallQuery.ALL.in(CallState.FAILED))
+                                .toString());
             }
             // A message has seven rows, and an account continues as new after 50.
             assertTrue(database.count("$waits") <= accounts * 400L);

@@ -4,12 +4,14 @@ import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
+import dev.hypha.RetryPolicy;
 import dev.hypha.testkit.internal.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,12 +21,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +76,8 @@ class MessagesTest extends WithWorkers {
         assertTrue(durable.send("account/ann", "book", "transfer 1", 500));
         assertFalse(durable.send("account/ann", "book", "transfer 1", 501));
         assertEquals(Optional.of(8L), book("more", 1));
+        assertFalse(first.cancel());
+        assertEquals(CallState.SUCCEEDED, first.status().state());
         assertEquals(0, first.join());
     }
 
@@ -112,12 +119,13 @@ class MessagesTest extends WithWorkers {
         awaitStarts("save", 1);
         assertFalse(durable.send("basket", "item", "2", "milk"));
         assertTrue(durable.sendOrStart("basket", "item", "3", "rice", repeatable("basket")));
+        assertTrue(durable.send("basket", "item", "4", "salt"));
         assertEquals(2, database.count("$calls"));
         save.countDown();
         assertEquals("[first, tea]", first.join());
         awaitReason("basket", "'go'");
         durable.signal("basket", "go", "second");
-        assertEquals("[second, rice]", join("basket"));
+        assertEquals("[second, rice, salt]", join("basket"));
     }
 
     @Test
@@ -168,7 +176,7 @@ class MessagesTest extends WithWorkers {
                         + signal("early"));
         scripts.define("outer", () -> durable.step("inner", repeatable("old")).join());
         Call<String> call = repeatable(asStep ? "outer" : "old");
-        durable.submit("id", call);
+        durable.submit("id", call.retrying(RetryPolicy.upTo(7)));
         awaitStarts("old", 1);
         String id = asStep ? describe("id").steps().getFirst().status().id() : "id";
         durable.send(id, "item", "1", "tea");
@@ -180,6 +188,7 @@ class MessagesTest extends WithWorkers {
         assertEquals("mail done true milk yes", join("id"));
         assertEquals(join("id"), durable.submit("id", call).join());
         assertEquals(2, keys.size());
+        assertHas(describe("id").options(), "7 attempts");
         assertEquals(Map.of("first", "\"tea\""), durable.operator().published(id));
         assertEquals(0, database.count("$waits WHERE name LIKE '%refund'"));
     }
@@ -202,5 +211,43 @@ class MessagesTest extends WithWorkers {
         durable.signal("order", "go", "now");
         join("order");
         assertEquals(List.of("\"pay done\""), stored);
+    }
+
+    @Test
+    void aRestartDoesNotProlongAnAsk() throws Exception {
+        start();
+        durable.submit("silent", once("silent"), Start.after(FOR_EVER));
+        submitParent(
+                "asker",
+                () -> Durable.current()
+                        .ask("silent", "item", "1", "tea", String.class, ofDays(2))
+                        .orElse("none"));
+        Await.until(() -> database.count("$waits WHERE kind = 'deadline'") == 1);
+        deploy();
+        advance(ofDays(3));
+        assertEquals("none", join("asker"));
+    }
+
+    @Test
+    void aMessageIsProgressBetweenCrashes() throws Exception {
+        start();
+        AtomicInteger allowed = new AtomicInteger();
+        Semaphore works = new Semaphore(0);
+        scripts.define("basket", () -> {
+            for (int i = 0; i <= allowed.get(); i++) {
+                item("item " + i);
+            }
+            works.release();
+            return new CompletableFuture<String>().get();
+        });
+        durable.submit("basket", repeatable("basket"), Start.after(ofHours(1)));
+        IntStream.range(0, 4).forEach(i -> durable.send("basket", "item", "k" + i, "tea"));
+        advance(ofHours(1));
+        works.acquire();
+        while (allowed.incrementAndGet() < 4) {
+            crashAndRestart();
+            works.acquire();
+            assertEquals(0, describe("basket").crashes());
+        }
     }
 }

@@ -151,7 +151,7 @@ class MixedWorkersTest extends WithWorkers {
             own.step("charge", ScriptsCalls.repeatable("charge")).join();
             List<Boolean> answers = new ArrayList<>();
             for (String name : List.of("a", "b")) {
-                answers.add(own.patched("fee"));
+                answers.add(own.patched("fee " + name));
                 own.step(name, ScriptsCalls.repeatable(signal(name))).join();
             }
             return answers + " " + own.patched("fee");

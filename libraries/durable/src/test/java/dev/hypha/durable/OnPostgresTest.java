@@ -1,11 +1,14 @@
 package dev.hypha.durable;
 
+import static dev.hypha.durable.ScriptsCalls.repeatable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.Taint;
 import dev.hypha.testkit.internal.Await;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +121,36 @@ class OnPostgresTest {
 
     @Nested
     class Messages extends MessagesTest {
+        @Test
+        void aMessageThatIsRepeatedInAnOldSnapshotCountsOnce() throws Exception {
+            start();
+            scripts.define(
+                    "new",
+                    () -> signal("look")
+                            + durable.receive("a", "a", String.class, Duration.ZERO)
+                                    .isPresent() + " "
+                            + durable.awaitFirst("b", Duration.ZERO, Event.message("b"))
+                                    .isPresent() + " " + durable.closeInbox());
+            List<String> topics = List.of("a", "b", "c");
+            submitParent("id", () -> {
+                for (String each : topics) {
+                    durable.receive(each, each, String.class, FOR_EVER);
+                }
+                return durable.continueAsNew(repeatable("new"));
+            });
+            try (Connection connection = database.source().getConnection()) {
+                connection.setAutoCommit(false);
+                connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+                TestDatabase.sql(connection, "SELECT 1 FROM $calls");
+                topics.forEach(each -> durable.send("id", each, "1", "tea"));
+                awaitReason("id", "'look'");
+                topics.forEach(each -> durable.in(connection).send("id", each, "1", "tea"));
+                connection.commit();
+            }
+            durable.signal("id", "look", "");
+            assertEquals("false false true", join("id"));
+        }
+
         @Override
         TestDatabase newDatabase() throws Exception {
             return TestDatabase.postgres();

@@ -113,6 +113,7 @@ class SagasTest extends WithWorkers {
 
         assertHas(
                 describe("second").status().reason(), "'" + drop.parent().orElseThrow() + "' until its compensations");
+        assertHas(describe(drop.parent().orElseThrow()).status().reason(), drop.id() + "', which has failed");
         assertFalse(durable.cancel("first"));
         assertRefused("HYP-DUR-008", () -> durable.operator().delete("first"));
         assertEquals(0, scripts.starts("second"));
@@ -160,5 +161,27 @@ class SagasTest extends WithWorkers {
         deploy();
         durable.signal("parcel", "end", "!");
         assertEquals("courier done!", join("parcel"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCompensationMayWaitForACallWithTheKeyOfItsSaga(boolean asStep) throws Exception {
+        start();
+        durable.limit("tenant", Limit.running(1));
+        Start keyed = Start.NOW.limitedBy("tenant", "acme");
+        scripts.define(
+                "undo",
+                () -> (asStep ? durable.step("drop", once("drop"), keyed) : durable.submit("drop", once("drop"), keyed))
+                        .join());
+        scripts.define("saga", () -> {
+            durable.compensate("undo", asStep ? repeatable("undo") : once("undo"));
+            return signal("end");
+        });
+        scripts.define("second", () -> "drops: " + scripts.starts("drop"));
+        durable.submit("saga", repeatable("saga"), keyed);
+        durable.submit("second", once("second"), keyed);
+        awaitRest("saga", "'end'");
+        durable.cancel("saga");
+        assertEquals("drops: 1", join("second"));
     }
 }

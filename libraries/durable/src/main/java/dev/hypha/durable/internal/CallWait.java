@@ -14,6 +14,7 @@ import dev.hypha.durable.internal.worker.Parent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -70,7 +71,7 @@ record CallWait(Requester requester, long seq, String id) {
     /// Nobody else sees that the thread's own transaction has cancelled the call, so the wait would never end.
     private Optional<Queries.Ending> cancelledInTransaction(boolean isEndless) {
         return requester
-                .frameworkTransaction(new Request.Cancel(id))
+                .frameworkTransaction(new Request.Cancel(id, OptionalLong.empty()))
                 .map(it -> it.store().queries())
                 .flatMap(own -> {
                     Optional<CallRow> row = own.row(id).filter(it -> it.seq() == seq);

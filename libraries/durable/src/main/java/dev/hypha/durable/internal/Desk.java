@@ -21,6 +21,7 @@ import dev.hypha.durable.internal.store.Transaction;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.UnitNames;
 import dev.hypha.spi.internal.NodeLog;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 
 /// Carries out requests on a node that has the store. It checks all input, which may come from a client, asks the
@@ -84,6 +85,14 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
         return store().queries().row(storable(id)).orElseThrow(() -> Errors.unknown(id));
     }
 
+    /// @param seq the number that a handle has, whose call may have left its id to a successor
+    CallRow row(String id, OptionalLong seq) {
+        CallRow row = row(id);
+        return seq.orElse(row.seq()) == row.seq()
+                ? row
+                : store().queries().row(Names.endedId(seq.orElseThrow(), id)).orElse(row);
+    }
+
     static String storable(String id) {
         if (!Names.isStorable(id)) {
             throw Errors.unknown(id.replaceAll("[\\p{Cc}\\p{Cs}]", "?"));
@@ -91,14 +100,13 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
         return id;
     }
 
-    private CallRow controlled(String id) {
-        CallRow row = row(id);
+    private CallRow controlled(CallRow row) {
         rights.requireControl(row.kind().function(), row.callers());
         return row;
     }
 
-    boolean cancel(String id, boolean force) {
-        long seq = controlled(id).seq();
+    boolean cancel(CallRow row, boolean force) {
+        long seq = controlled(row).seq();
         boolean cancelled = store().orders().cancel(seq, force);
         wakeAll();
         transaction.afterCommit().accept(() -> service.watches().ended(seq));
@@ -106,22 +114,22 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
     }
 
     boolean reschedule(String id, Timing timing) {
-        CallRow row = controlled(id);
+        CallRow row = controlled(row(id));
         rights.require(Permission.CALL, row.kind().function());
         boolean moved = store().orders().reschedule(row.seq(), id, timing);
         wakeAll();
         return moved;
     }
 
-    void retry(String id, boolean force) {
-        CallRow row = controlled(id);
+    void retry(CallRow call, boolean force) {
+        CallRow row = controlled(call);
         rights.require(Permission.CALL, row.kind().function());
-        store().retries().retry(row.seq(), id, force);
+        store().retries().retry(row.seq(), row.id(), force);
         wakeAll();
     }
 
     void delete(String id) {
-        store().orders().delete(controlled(id).seq(), id);
+        store().orders().delete(controlled(row(id)).seq(), id);
         wakeAll();
     }
 

@@ -56,8 +56,9 @@ final class Inspector {
         this.queries = desk.store().queries();
     }
 
-    CallStatus status(String id) {
-        return statusOf(visible(id));
+    CallStatus status(CallRow row) {
+        desk.rights().requireSight(row.kind().function());
+        return statusOf(row);
     }
 
     private CallRow visible(String id) {
@@ -107,19 +108,29 @@ final class Inspector {
     private String fullReason(CallRow row) {
         List<String> sentences = new ArrayList<>(List.of(reason(row)));
         if (row.state().hasEnded()) {
-            long unread = desk.store().inbox().unreadCount(row.seq());
+            long unread = desk.store().unreadMessages().count(row.seq());
             if (unread > 0) {
                 sentences.add("It has not read " + unread + " of its messages; see 'hypha durable timeline'");
             }
             if (row.state() != CallState.SUCCEEDED
                     && !desk.store().timelines().compensations(row.seq()).isEmpty()) {
+                OptionalLong unfinished = desk.store().undoing().unfinishedBelow(row.seq());
                 sentences.add(
-                        desk.store().undoing().unfinishedBelow(row.seq()).isEmpty()
+                        unfinished.isEmpty()
                                 ? "Its compensations have ended"
-                                : "Its compensations have not ended");
+                                : "Its compensations have not ended" + awaited(unfinished.getAsLong()));
             }
         }
         return sentences.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(". "));
+    }
+
+    /// Names a call that undoing waits for, or the one that holds its key.
+    private String awaited(long seq) {
+        return queries.numbered(seq)
+                .map(row -> row.lane().flatMap(queries::holder).orElse(row))
+                .filter(this::maySee)
+                .map(row -> ": see '" + row.id() + "'" + (row.state() == CallState.FAILED ? ", which has failed" : ""))
+                .orElse("");
     }
 
     private static DurableOperator.Problem problemOf(Failure failure) {

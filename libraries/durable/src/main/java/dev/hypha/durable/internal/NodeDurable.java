@@ -1,6 +1,7 @@
 package dev.hypha.durable.internal;
 
 import dev.hypha.Call;
+import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.Durable;
@@ -198,8 +199,12 @@ final class NodeDurable implements Durable {
     public <R> R continueAsNew(Call<R> next) throws InterruptedException {
         Run run = run("continueAsNew");
         EncodedCall current = run.claim().call();
+        Call<R> retried = (next.retries().policy().equals(RetryPolicy.NEVER)
+                        && !run.call().retries().policy().equals(RetryPolicy.NEVER))
+                ? next.retrying(run.call().retries())
+                : next;
         EncodedCall encoded = EncodedCall.of(
-                pinnedLike(run, next),
+                pinnedLike(run, retried),
                 StoredOptions.read(current.options()).ancestorLanes().orElse(List.of()),
                 service.host());
         // Rights go by the name, and those who wait have the type of the result.

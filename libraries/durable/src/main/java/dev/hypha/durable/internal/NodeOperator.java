@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// The [DurableOperator] of a node.
@@ -46,12 +47,12 @@ record NodeOperator(DurableService service, List<Identity> users) implements Dur
 
     @Override
     public void retry(String id) {
-        var _ = requester().ask(new Request.Retry(id), Boolean.class);
+        var _ = requester().ask(new Request.Retry(id, OptionalLong.empty()), Boolean.class);
     }
 
     @Override
     public boolean cancel(String id) {
-        return requester().ask(new Request.Cancel(id), Boolean.class);
+        return requester().ask(new Request.Cancel(id, OptionalLong.empty()), Boolean.class);
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// The [Submitter] of a node.
 ///
@@ -104,7 +105,7 @@ record NodeSubmitter(DurableService service, Optional<Connection> connection) im
 
     @Override
     public boolean cancel(String id) {
-        return ask(new Request.Cancel(id));
+        return ask(new Request.Cancel(id, OptionalLong.empty()));
     }
 
     private boolean ask(Request<Boolean> request) {

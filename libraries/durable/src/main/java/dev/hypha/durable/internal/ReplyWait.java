@@ -3,8 +3,11 @@ package dev.hypha.durable.internal;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Answer;
 import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Millis;
+import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Inbox;
 import dev.hypha.durable.internal.store.Replies;
+import dev.hypha.durable.internal.store.Waits;
 import dev.hypha.durable.internal.worker.Parent;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,6 +17,10 @@ import java.util.concurrent.TimeUnit;
 record ReplyWait(Requester requester, String id, Inbox.Sent message) {
     private static final long PAUSE_MIN_NANOS = Duration.ofMillis(3).toNanos();
     private static final long PAUSE_MAX_NANOS = Duration.ofMillis(250).toNanos();
+
+    // An unloaded parent runs again for each look.
+    private static final long PARENT_PAUSE_MIN_MILLIS = 20;
+    private static final long PARENT_PAUSE_MAX_MILLIS = 60_000;
 
     /// Returns the JSON of the reply, or empty if none came in time.
     Optional<String> ask(Duration timeout) throws InterruptedException {
@@ -50,7 +57,19 @@ record ReplyWait(Requester requester, String id, Inbox.Sent message) {
         if (known.isPresent()) {
             return known.get().orThrow(Replies.Reply.class);
         }
-        Replies.Reply reply = await(timeout);
+        Replies.Reply reply;
+        while (true) {
+            long seen = parent.run().notices();
+            Waits.Wait deadline = parent.waits().deadline(question, timeout);
+            reply = parent.insisting(_ -> Optional.of(read()));
+            if (reply.answer().isPresent() || deadline.over()) {
+                break;
+            }
+            long now = parent.storeTime();
+            long waited = now - (deadline.expires() - Millis.of(timeout));
+            long next = now + Math.clamp(waited / 4, PARENT_PAUSE_MIN_MILLIS, PARENT_PAUSE_MAX_MILLIS);
+            parent.await(reason(), Wake.at(next).atTheLatest(deadline.expires()), seen);
+        }
         parent.journal().keep(question, Answer.of(reply), true);
         parent.journal().storeForAttempt();
         return reply;
@@ -72,14 +91,18 @@ record ReplyWait(Requester requester, String id, Inbox.Sent message) {
         });
     }
 
+    private Replies.Reply read() {
+        return requester
+                .service()
+                .ask(
+                        new Request.ReadReply(id, message.topic(), message.key()),
+                        Replies.Reply.class,
+                        requester.askers());
+    }
+
     private Replies.Reply look() {
         try {
-            return requester
-                    .service()
-                    .ask(
-                            new Request.ReadReply(id, message.topic(), message.key()),
-                            Replies.Reply.class,
-                            requester.askers());
+            return read();
         } catch (DurableException e) {
             if (!Watches.isPassing(e)) {
                 throw e;

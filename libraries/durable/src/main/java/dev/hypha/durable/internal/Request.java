@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.hypha.durable.CallQuery;
@@ -18,6 +19,7 @@ import dev.hypha.durable.internal.store.Submissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /// What a node asks of the store, itself or through a worker. The names of the types and their components go over the
@@ -104,6 +106,9 @@ sealed interface Request<T> {
             case Reschedule it -> "the new time of '" + it.id + "'";
             case DefineSchedule it -> "the schedule '" + it.name + "'";
             case ListCalls it -> "the list " + new TreeSet<>(it.query.states()) + Json.write(it.query.in());
+            case Status it when it.seq.isPresent() -> new Status(it.id, OptionalLong.empty()).subject();
+            case Cancel it when it.seq.isPresent() -> new Cancel(it.id, OptionalLong.empty()).subject();
+            case Retry it when it.seq.isPresent() -> new Retry(it.id, OptionalLong.empty()).subject();
             default -> "the request " + Json.write(this);
         };
     }
@@ -138,10 +143,12 @@ sealed interface Request<T> {
         }
     }
 
-    record Status(String id) implements Request<CallStatus> {
+    record Status(
+            String id,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) OptionalLong seq) implements Request<CallStatus> {
         @Override
         public CallStatus at(Desk desk) {
-            return new Inspector(desk).status(id);
+            return new Inspector(desk).status(desk.row(id, seq));
         }
     }
 
@@ -182,17 +189,21 @@ sealed interface Request<T> {
         }
     }
 
-    record Cancel(String id) implements Request<Boolean> {
+    record Cancel(
+            String id,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) OptionalLong seq) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            return desk.cancel(id, false);
+            return desk.cancel(desk.row(id, seq), false);
         }
     }
 
-    record Retry(String id) implements Request<Boolean> {
+    record Retry(
+            String id,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) OptionalLong seq) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            desk.retry(id, false);
+            desk.retry(desk.row(id, seq), false);
             return true;
         }
 
@@ -255,14 +266,14 @@ sealed interface Request<T> {
     record ForceCancel(String id) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            return desk.cancel(id, true);
+            return desk.cancel(desk.row(id), true);
         }
     }
 
     record ForceRetry(String id) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            desk.retry(id, true);
+            desk.retry(desk.row(id), true);
             return true;
         }
 

@@ -15,6 +15,7 @@ import dev.hypha.durable.internal.worker.Parent;
 import dev.hypha.spi.ValueCodec;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /// The [Submitted] of a call in the store.
@@ -110,19 +111,19 @@ final class StoredCall<R> implements Submitted<R> {
 
     @Override
     public CallStatus status() {
-        return ask(Request.Status::new, CallStatus.class);
+        return ask(id -> new Request.Status(id, OptionalLong.of(end.seq())), CallStatus.class);
     }
 
     @Override
     public boolean cancel() {
-        boolean cancelled = ask(Request.Cancel::new, Boolean.class);
+        boolean cancelled = ask(id -> new Request.Cancel(id, OptionalLong.of(end.seq())), Boolean.class);
         requester.service().watches().ended(end.seq());
         return cancelled;
     }
 
     @Override
     public void retry() {
-        var _ = ask(Request.Retry::new, Boolean.class);
+        var _ = ask(id -> new Request.Retry(id, OptionalLong.of(end.seq())), Boolean.class);
     }
 
     @Override

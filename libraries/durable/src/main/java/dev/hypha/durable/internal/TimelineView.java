@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /// Shows the history of a call, with the states of its steps, waits, messages and compensations.
 record TimelineView(DurableStore store, CallRow call, Predicate<CallRow> maySee) {
-    private static final int WITHDRAWALS_MAX = 1_000;
+    private static final int ENTRIES_MAX = 1_000;
 
     DurableOperator.Timeline read() {
         List<Activity> all = new ArrayList<>();
@@ -29,16 +29,16 @@ record TimelineView(DurableStore store, CallRow call, Predicate<CallRow> maySee)
                 .forEach(step -> all.add(ofCall("step", Names.stepName(step.id()), step)));
         all.addAll(store.timelines().waits(call.seq()));
         Map<History.Operation, Integer> places = new HashMap<>();
-        int withdrawals = 0;
+        int shown = 0;
         for (History.Entry each : store.history().of(call.seq())) {
             String kind = each.operation().kind();
-            String name = each.operation().givenName();
+            String name = each.operation().name();
             Optional<Instant> time = timeOf(each.time());
-            // A marker in a loop is shown where it first applied.
-            boolean isFirst = places.putIfAbsent(new History.Operation(kind, name), places.size()) == null;
-            if (isFirst && (each.operation().isMarker() || each.operation().equals(History.Operation.CANCEL))) {
+            places.put(each.operation(), places.size());
+            if ((each.operation().isMarker() && shown++ < ENTRIES_MAX)
+                    || each.operation().equals(History.Operation.CANCEL)) {
                 all.add(new Activity(kind, name, "recorded", time, time, Optional.empty()));
-            } else if (each.operation().equals(History.Operation.withdrawal(name)) && withdrawals++ < WITHDRAWALS_MAX) {
+            } else if (each.operation().equals(History.Operation.withdrawal(name)) && shown++ < ENTRIES_MAX) {
                 all.add(new Activity("compensation", name, "withdrawn", time, time, Optional.empty()));
             }
         }

@@ -85,7 +85,7 @@ public final class Workflows {
                 }
                 case REFUSE_CANCEL -> durable.refuseCancel();
                 case PATCH -> {
-                    if (release >= it.number() && durable.patched("release " + it.number())) {
+                    if (release >= it.number() && durable.patched(own)) {
                         durable.step(own, step).join();
                     }
                 }

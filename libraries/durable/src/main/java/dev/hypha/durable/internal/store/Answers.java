@@ -123,7 +123,7 @@ public final class Answers {
                     sql.update(
                             "UPDATE $calls SET parent = ?, id = ? WHERE seq = ?",
                             parent,
-                            Names.keptId(parent, call, id),
+                            Names.keptId(parent, call, Names.submittedId(id)),
                             call);
                 }
                 sql.update("UPDATE $outcomes SET step = 1 WHERE seq = ?", call);

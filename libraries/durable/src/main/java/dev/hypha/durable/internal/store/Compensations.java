@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 /// A compensation is `open`, then `withdrawn`, or `over` when it has become a call of its own. So it needs no code of
 /// the workflow, and its failure is a dead letter. An ordered key runs those calls one after the other.
 public final class Compensations {
-    private static final String LIMIT = "hypha.compensations";
+    static final String LIMIT = "hypha.compensations";
 
     private final Database database;
 

@@ -127,6 +127,14 @@ public final class DurableStore implements AutoCloseable {
         return new Successors(database, id);
     }
 
+    public LentKeys lentKeys() {
+        return new LentKeys(database);
+    }
+
+    public UnreadMessages unreadMessages() {
+        return new UnreadMessages(database);
+    }
+
     public Retries retries() {
         return new Retries(database);
     }

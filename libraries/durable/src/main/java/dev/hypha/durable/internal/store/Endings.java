@@ -125,7 +125,7 @@ final class Endings {
             undoing.put(row.seq(), false);
         }
         if (!row.isRunning()) {
-            Inbox.noticeUnread(sql, row.seq());
+            UnreadMessages.notice(sql, row.seq());
         }
     }
 

@@ -28,6 +28,16 @@ final class FirstEvent {
 
     /// Returns empty if none has come by a time. Of events with the same time, the first in the list counts.
     static Optional<Event> among(Sql sql, long seq, List<Event> events, long until) throws SQLException {
+        Optional<Event> first;
+        do {
+            first = earliest(sql, seq, events, until);
+        } while (first.isPresent()
+                && first.get().kind() == Event.Kind.MESSAGE
+                && Inbox.dropOldestIfRepeated(sql, seq, first.get().name()));
+        return first;
+    }
+
+    private static Optional<Event> earliest(Sql sql, long seq, List<Event> events, long until) throws SQLException {
         Map<Event, Long> times = new HashMap<>();
         sql.query(
                         TIMES,

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The order of all that a workflow has done. An entry commits with the step, wait or request that it names.
@@ -56,17 +57,21 @@ public final class History {
             return new Operation("request", question);
         }
 
-        public static Operation marker(String name, String question) {
-            return new Operation("marker", name + "\n" + question);
+        public static Operation marker(String name) {
+            return new Operation("marker", name);
+        }
+
+        /// Says that an operation has followed a checkpoint.
+        public static Operation checkpoint(int hash) {
+            return new Operation("checkpoint", Integer.toHexString(hash));
+        }
+
+        public boolean isWait() {
+            return Set.of("sleep", "signal", "first").contains(kind);
         }
 
         public boolean isMarker() {
             return kind.equals("marker");
-        }
-
-        /// The name that the function gave it.
-        public String givenName() {
-            return name.lines().findFirst().orElse("");
         }
 
         String stored() {
@@ -75,7 +80,7 @@ public final class History {
 
         @Override
         public String toString() {
-            return "the " + kind + " '" + givenName() + "'";
+            return "the " + kind + " '" + name + "'";
         }
     }
 
@@ -83,7 +88,7 @@ public final class History {
     ///
     /// @param isDerived whether an earlier release has stored it
     /// @param isAside whether its position says nothing about the order of the code: changed code has added it
-    ///     among older entries, or a forced retry has left its branch
+    ///     among older entries, or a retry has left its branch
     public record Entry(
             Operation operation, OptionalLong position, OptionalLong time, boolean isDerived, boolean isAside) {
         /// Whether this one is certainly the older of two entries.
@@ -156,7 +161,7 @@ public final class History {
         return current > 0;
     }
 
-    /// Notes that operations without a time lie behind a run. So any others without a time are newer.
+    /// Adds entries that have neither a position nor a time.
     public void setAside(RunId run, List<Operation> operations) {
         Object names = operations.stream().map(Operation::stored).toArray(String[]::new);
         var _ = database.single(sql -> sql.update("""
@@ -185,14 +190,19 @@ public final class History {
 
     /// Sets aside how a workflow has handled the failure that ended it, because its retry will take another branch.
     static void leaveFailedBranch(Sql sql, long seq) throws SQLException {
-        for (String lastStep : sql.texts("""
-                SELECT id FROM $calls WHERE seq = (SELECT CAST(value AS bigint) FROM $waits
-                    WHERE seq = ? AND kind = 'failure' AND name = (SELECT CAST(cause AS text) FROM $outcomes WHERE seq = ?))
-                """, seq, seq)) {
-            sql.update("""
-                    UPDATE $waits SET state = 'aside' WHERE seq = ? AND kind = 'history'
-                    AND expires > (SELECT expires FROM $waits WHERE seq = ? AND kind = 'history' AND name = ?)
-                    """, seq, seq, Operation.step(Names.stepName(lastStep)).stored());
+        for (long cause : sql.longs("SELECT cause FROM $outcomes WHERE seq = ? AND cause IS NOT NULL", seq)) {
+            // The newest step when it saw the failure. That is noted only if it has acted since.
+            for (String lastStep : sql.texts("""
+                    SELECT id FROM $calls WHERE seq = COALESCE(
+                        (SELECT CAST(value AS bigint) FROM $waits WHERE seq = ? AND kind = 'failure' AND name = ?),
+                        (SELECT max(seq) FROM $calls WHERE parent = ?))
+                    """, seq, String.valueOf(cause), seq)) {
+                sql.update(
+                        """
+                        UPDATE $waits SET state = 'aside' WHERE seq = ? AND kind = 'history'
+                        AND expires > (SELECT expires FROM $waits WHERE seq = ? AND kind = 'history' AND name = ?)
+                        """, seq, seq, Operation.step(Names.stepName(lastStep)).stored());
+            }
         }
     }
 }

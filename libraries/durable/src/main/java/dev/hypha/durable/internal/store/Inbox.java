@@ -3,9 +3,7 @@ package dev.hypha.durable.internal.store;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.internal.data.Errors;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Stores the signals and messages that are sent to calls. The name of a message's row has two lines: its topic, and
@@ -17,14 +15,14 @@ public final class Inbox {
     private static final String OF_TOPIC = "FROM $waits WHERE seq = ? AND kind = 'message' AND name > ? AND name < ?";
 
     private static final String NAMED = "FROM $waits WHERE seq = ? AND kind = 'message' AND name = ?";
-    private static final String UNREAD = "FROM $waits WHERE seq = ? AND kind = 'message' AND state = 'open'";
+    static final String UNREAD = "FROM $waits WHERE seq = ? AND kind = 'message' AND state = 'open'";
 
     private final Database database;
 
     /// The call that gets a signal.
     ///
     /// @param outcome its state, if it has ended
-    public record Receiver(long seq, String function, Optional<String> outcome) {
+    public record Receiver(long seq, String id, String function, Optional<String> outcome) {
         boolean isDeadLetter() {
             return outcome.equals(Optional.of(CallState.FAILED.name()));
         }
@@ -43,11 +41,6 @@ public final class Inbox {
 
     record Taken(String name, String json) {}
 
-    /// The messages that an ended call has not read.
-    ///
-    /// @param topic that of one of them
-    public record Unread(String id, long count, String topic) {}
-
     Inbox(Database database) {
         this.database = database;
     }
@@ -59,7 +52,7 @@ public final class Inbox {
     static Optional<Receiver> receiver(Sql sql, String id) throws SQLException {
         return sql.first(
                 "SELECT seq, function_name, (SELECT state FROM $outcomes WHERE seq = c.seq) AS outcome FROM $calls c WHERE id = ?",
-                row -> new Receiver(row.getLong(1), row.getString(2), Sql.optional(row, "outcome")),
+                row -> new Receiver(row.getLong(1), id, row.getString(2), Sql.optional(row, "outcome")),
                 id);
     }
 
@@ -86,16 +79,28 @@ public final class Inbox {
 
     /// Returns whether this is the value of its key, and the call has read it or still can.
     public boolean send(Receiver to, Sent message) {
-        return database.run(Database.Mode.TRANSACTION, true, sql -> send(sql, to, message));
+        return database.run(
+                Database.Mode.TRANSACTION, true, sql -> send(sql, to, message).isPresent());
     }
 
-    static boolean send(Sql sql, Receiver to, Sent message) throws SQLException {
-        boolean accepts = to.mayStillRun()
-                && sql.exists("SELECT 1 FROM $calls WHERE seq = ? {share}", to.seq())
-                && isOpen(sql, to.seq());
-        return accepts
-                ? add(sql, to.seq(), message, "open")
-                : matchesDelivered(sql, to.seq(), message).orElse(false);
+    /// Returns the number of the call that has the message; empty if it does not count.
+    static Optional<Long> send(Sql sql, Receiver to, Sent message) throws SQLException {
+        boolean mayAccept = to.mayStillRun() || Successors.isAwaited(sql, to.seq());
+        if (!sql.exists(
+                "SELECT 1 FROM $calls WHERE seq = ? AND id = ?" + (mayAccept ? " {share}" : ""), to.seq(), to.id())) {
+            Optional<Receiver> successor =
+                    receiver(sql, to.id()).filter(it -> it.function().equals(to.function()));
+            return successor.isPresent() ? send(sql, successor.get(), message) : Optional.empty();
+        }
+        boolean counts;
+        if (mayAccept && isOpen(sql, to.seq())) {
+            counts = add(sql, to.seq(), message, "open");
+        } else if (mayAccept && Successors.isAwaited(sql, to.seq())) {
+            counts = Successors.defer(sql, to.seq(), message);
+        } else {
+            counts = matchesDelivered(sql, to.seq(), message).orElse(false);
+        }
+        return Optional.of(to.seq()).filter(_ -> counts);
     }
 
     static boolean isOpen(Sql sql, long seq) throws SQLException {
@@ -145,8 +150,10 @@ public final class Inbox {
     public boolean close(long seq) {
         return database.briefly(sql -> {
             excludeSenders(sql, seq);
-            if (sql.exists("SELECT 1 " + UNREAD + " LIMIT 1", seq)) {
-                return false;
+            for (String name : sql.texts("SELECT name " + UNREAD, seq)) {
+                if (!MessageKeys.dropIfRepeated(sql, seq, name)) {
+                    return false;
+                }
             }
             sql.update("INSERT INTO $waits (seq, kind, name) VALUES (?, 'closed', '') ON CONFLICT DO NOTHING", seq);
             return true;
@@ -157,43 +164,6 @@ public final class Inbox {
     static void excludeSenders(Sql sql, long seq) throws SQLException {
         var _ = sql.exists("SELECT 1 FROM $calls WHERE seq = ? {lock}", seq);
         sql.update("UPDATE $calls SET due = due WHERE seq = ?", seq);
-    }
-
-    public long unreadCount(long seq) {
-        return database.read(sql -> sql.longs("SELECT count(*) " + UNREAD, seq))[0];
-    }
-
-    /// Lets the upkeep find the messages of a call that ends outside a worker.
-    static void noticeUnread(Sql sql, long seq) throws SQLException {
-        sql.update("INSERT INTO $notices (seq) SELECT seq " + UNREAD + " LIMIT 1", seq);
-    }
-
-    /// The ended calls with notices that no run has taken.
-    public long[] endedWithNotices() {
-        return database.read(sql ->
-                sql.longs("SELECT DISTINCT seq FROM $notices n WHERE (SELECT 1 FROM $outcomes WHERE seq = n.seq) = 1"));
-    }
-
-    /// The unread messages of those of some calls that have ended. Only one caller gets each finding.
-    public List<Unread> claimUnread(long[] seqs) {
-        List<Unread> claimed = new ArrayList<>();
-        for (Map.Entry<Long, Unread> each : database.read(sql -> sql.query(
-                """
-                SELECT seq, (SELECT id FROM $calls WHERE seq = w.seq) AS id, count(*), min(name) FROM $waits w
-                WHERE seq {in} AND kind = 'message' AND state = 'open' AND (SELECT 1 FROM $outcomes WHERE seq = w.seq) = 1
-                GROUP BY seq
-                """,
-                row -> Map.entry(
-                        row.getLong(1), new Unread(Sql.text(row, "id"), row.getLong(3), topicOf(row.getString(4)))),
-                seqs))) {
-            if (database.single(sql -> sql.update("""
-                    INSERT INTO $waits (seq, kind, name, expires) SELECT seq, 'unread', '', ? FROM $calls WHERE seq = ?
-                    ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires WHERE $waits.expires <> excluded.expires
-                    """, each.getValue().count(), each.getKey())) > 0) {
-                claimed.add(each.getValue());
-            }
-        }
-        return claimed;
     }
 
     private static boolean notice(Sql sql, long seq) throws SQLException {
@@ -229,6 +199,21 @@ public final class Inbox {
 
     /// Takes the oldest message of a topic, if it has come by a time.
     static Optional<Taken> take(Sql sql, long seq, String topic, long until) throws SQLException {
+        Optional<Taken> taken;
+        do {
+            taken = takeOldest(sql, seq, topic, until);
+        } while (taken.isPresent()
+                && MessageKeys.dropIfRepeated(sql, seq, taken.get().name()));
+        return taken;
+    }
+
+    static boolean dropOldestIfRepeated(Sql sql, long seq, String topic) throws SQLException {
+        List<String> oldest = sql.texts(
+                "SELECT name " + OF_TOPIC + " AND state = 'open' ORDER BY expires, name LIMIT 1", topic(seq, topic));
+        return !oldest.isEmpty() && MessageKeys.dropIfRepeated(sql, seq, oldest.getFirst());
+    }
+
+    private static Optional<Taken> takeOldest(Sql sql, long seq, String topic, long until) throws SQLException {
         return sql.first(
                 "UPDATE $waits SET state = 'taken' WHERE name = (SELECT name " + OF_TOPIC
                         + " AND state = 'open' AND expires <= ? ORDER BY expires, name LIMIT 1)"

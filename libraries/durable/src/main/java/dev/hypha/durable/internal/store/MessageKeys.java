@@ -41,6 +41,14 @@ final class MessageKeys {
                 name);
     }
 
+    /// Deletes an unread message if its key is remembered. A sender with an old snapshot could not see that.
+    static boolean dropIfRepeated(Sql sql, long seq, String name) throws SQLException {
+        return sql.update("""
+                DELETE FROM $waits WHERE seq = ? AND kind = 'message' AND name = ?
+                AND (SELECT {position}(value, ?) FROM $waits WHERE seq = ? AND kind = 'keys') > 0
+                """, seq, name, ofName(name), seq) > 0;
+    }
+
     private static String ofName(String name) {
         return " " + HexFormat.of().toHexDigits(StableHash.of(name));
     }

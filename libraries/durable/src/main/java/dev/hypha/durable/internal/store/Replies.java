@@ -24,13 +24,13 @@ public final class Replies {
 
     /// Sends a message whose sender waits for the reply. Returns the same as [Inbox#send].
     public boolean ask(Inbox.Receiver to, Inbox.Sent message) {
-        return database.run(
-                Database.Mode.TRANSACTION,
-                true,
-                sql -> Inbox.send(sql, to, message) && sql.update("""
+        return database.run(Database.Mode.TRANSACTION, true, sql -> {
+            Optional<Long> receiver = Inbox.send(sql, to, message);
+            return receiver.isPresent() && sql.update("""
                 INSERT INTO $waits (seq, kind, name, expires, state) VALUES (?, 'reply', ?, {now}, 'asked')
                 ON CONFLICT (seq, kind, name) DO UPDATE SET state = 'asked', expires = excluded.expires
-                """, to.seq(), message.name()) > 0);
+                """, receiver.get(), message.name()) > 0;
+        });
     }
 
     /// Reads a reply. It is a refusal also if none can come any more.

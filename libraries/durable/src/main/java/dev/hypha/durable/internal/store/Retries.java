@@ -57,8 +57,8 @@ public final class Retries {
                 calls.addAll(stepsToFollow(sql, next, id, force));
                 if (force) {
                     Answers.forgetEscaped(sql, next);
-                    History.leaveFailedBranch(sql, next);
                 }
+                History.leaveFailedBranch(sql, next);
                 revive(sql, next, id);
             }
             return true;

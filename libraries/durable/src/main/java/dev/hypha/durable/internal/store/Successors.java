@@ -64,12 +64,7 @@ public final class Successors {
         if (matches.isPresent()) {
             return matches;
         }
-        // A message that the ended call has left unread moves on when it is sent again.
-        sql.update(
-                "DELETE FROM $waits WHERE seq = ? AND kind = 'message' AND name = ? AND state = 'open'",
-                to.seq(),
-                message.name());
-        boolean counts = Inbox.add(sql, to.seq(), message, "next");
+        boolean counts = defer(sql, to.seq(), message);
         if (to.mayStillRun() || !replace(sql, to.seq(), call)) {
             sql.update(
                     "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (0, 'successor', ?, ?, ?) ON CONFLICT DO NOTHING",
@@ -78,6 +73,15 @@ public final class Successors {
                     Json.write(call));
         }
         return Optional.of(counts);
+    }
+
+    /// Keeps a message for the successor of a call. One that the call has left unread moves on when it is sent again.
+    static boolean defer(Sql sql, long seq, Inbox.Sent message) throws SQLException {
+        sql.update(
+                "DELETE FROM $waits WHERE seq = ? AND kind = 'message' AND name = ? AND state = 'open'",
+                seq,
+                message.name());
+        return Inbox.add(sql, seq, message, "next");
     }
 
     private long submit(Sql sql, NewCall call) throws SQLException {

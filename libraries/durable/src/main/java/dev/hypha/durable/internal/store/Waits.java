@@ -157,6 +157,11 @@ public final class Waits {
             if (value.isPresent()) {
                 sql.update("UPDATE $waits SET value = ? WHERE " + row, value, seq, stored(key.kind()), key.name());
                 Inbox.noteArrival(sql, seq, key.kind(), key.name(), message.map(Inbox.Taken::name));
+                // This is progress. Else three kills would poison a busy workflow that has no steps.
+                sql.update(
+                        "UPDATE $queue SET crashes = 0, lost = '' WHERE {run} AND crashes > 0",
+                        seq,
+                        key.run().token());
             } else if (expires <= now) {
                 sql.update("UPDATE $waits SET state = 'over' WHERE " + row, seq, stored(key.kind()), key.name());
             }

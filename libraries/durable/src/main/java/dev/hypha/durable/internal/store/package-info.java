@@ -27,7 +27,7 @@
 /// | `compensation`, `final` | its name; none | `Compensations` |
 /// | `undoing`, `stopping` | the number of a workflow | `Undoing` |
 /// | `history` | the kind and name of an operation; `expires` is its position, and `value` its time | `History` |
-/// | `closed`, `unread` | none | `Inbox` |
+/// | `closed`, `unread` | none | `Inbox`, `UnreadMessages` |
 /// | `reply` | that of its message | `Replies` |
 /// | `published` | that of the value | `PublishedValues` |
 /// | `continued`, `keys` | none | `Continuations`, `MessageKeys` |

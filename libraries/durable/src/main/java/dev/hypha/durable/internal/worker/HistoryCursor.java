@@ -19,6 +19,9 @@ import java.util.Set;
 final class HistoryCursor {
     private static final Set<String> WARNED_KINDS = Set.of("step", "sleep", "request");
 
+    /// After so many added waits in a row, the code has probably lost the rest of its history.
+    private static final int ADDED_WAITS_MAX = 3;
+
     private final Parent parent;
     private final Run run;
 
@@ -36,6 +39,9 @@ final class HistoryCursor {
 
     private Optional<History.Entry> reached = Optional.empty();
     private Optional<History.Operation> reachedBeforeLoading = Optional.empty();
+    private final Map<String, Boolean> markers = new HashMap<>();
+    private Optional<Integer> checkpointAtLastOperation = Optional.empty();
+    private int addedWaits;
     private boolean isLoaded;
     private boolean isAtEnd;
     private boolean hasAdded;
@@ -81,10 +87,14 @@ final class HistoryCursor {
             ahead.put(each.operation(), each);
             previous = Optional.of(each);
         }
+        // Nothing is built on a marker at the end, so code without it may go on.
+        while (!ahead.isEmpty() && ahead.sequencedKeySet().getLast().isMarker()) {
+            aside.add(ahead.sequencedKeySet().removeLast());
+        }
         isLoaded = true;
         isAtEnd = skipsHistory();
         if (reachedBeforeLoading.isPresent()) {
-            var _ = pass(reachedBeforeLoading.get(), joined);
+            var _ = moveTo(reachedBeforeLoading.get());
         }
     }
 
@@ -92,16 +102,55 @@ final class HistoryCursor {
     ///
     /// @param joined the application's transaction, beside which its pool may have no connection left
     Known pass(History.Operation operation, Optional<Transaction> joined) throws InterruptedException {
+        noteCheckpoint(joined);
         if (!isLoaded && skipsHistory()) {
             reachedBeforeLoading = Optional.of(operation);
             return Known.PERHAPS;
         }
         load(joined);
+        return moveTo(operation);
+    }
+
+    private void noteCheckpoint(Optional<Transaction> joined) throws InterruptedException {
+        Optional<Integer> hash = run.checkpointHash();
+        if (!hash.equals(checkpointAtLastOperation)) {
+            checkpointAtLastOperation = hash;
+            setAside(List.of(History.Operation.checkpoint(hash.orElseThrow())), joined);
+        }
+    }
+
+    private void setAside(List<History.Operation> operations, Optional<Transaction> joined)
+            throws InterruptedException {
+        if (joined.isPresent()) {
+            joined.get().store().history().setAside(run.runId(), operations);
+        } else {
+            parent.change(store -> {
+                store.history().setAside(run.runId(), operations);
+                return true;
+            });
+        }
+    }
+
+    /// Whether this run has done nothing since a checkpoint from which an earlier one went on. Earlier releases do not
+    /// note that, and may have.
+    private boolean isAtPassedCheckpoint() {
+        return skipsHistory()
+                && !run.checkpointHash().equals(checkpointAtLastOperation)
+                && (aside.contains(History.Operation.checkpoint(
+                                run.checkpointHash().orElseThrow()))
+                        || (checkpointAtLastOperation.isEmpty()
+                                && !ahead.isEmpty()
+                                && ahead.sequencedValues().getLast().isDerived()));
+    }
+
+    private Known moveTo(History.Operation operation) {
         Optional<History.Entry> stored = Optional.ofNullable(ahead.remove(operation));
         if (stored.isEmpty()) {
+            addedWaits += operation.isWait() ? 1 : 0;
             return aside.remove(operation) ? Known.PERHAPS : Known.NEW;
         }
         reached = stored;
+        addedWaits = 0;
         isAtEnd = false;
         return Known.STORED;
     }
@@ -134,24 +183,27 @@ final class HistoryCursor {
             if (WARNED_KINDS.contains(operation.kind())) {
                 run.warnings().addedInPast(run.claim(), operation, newest);
             }
-            // A run never reaches the wait at the end of its history if that was renamed.
-            if (ahead.size() > 1
-                    || !newest.kind().equals(operation.kind())
-                    || !Set.of("sleep", "signal", "first").contains(newest.kind())) {
+            if (addedWaits < (isBeforeLastWait() ? 1 : ADDED_WAITS_MAX)) {
                 return false;
             }
         }
-        if (!untimed.isEmpty()) {
+        if (!untimed.isEmpty()) { // so that a later run can tell them from newer ones
             parent.journal().store();
-            parent.change(store -> {
-                store.history().setAside(run.runId(), untimed);
-                return true;
-            });
+            setAside(untimed, Optional.empty());
             untimed.clear();
         }
         isAtEnd = true;
         hasOwnEntries = true;
         return true;
+    }
+
+    /// Whether only the wait is ahead in which the workflow was. Another wait here has replaced it.
+    private boolean isBeforeLastWait() {
+        return ahead.sequencedKeySet().getLast().isWait()
+                && ahead.sequencedValues().reversed().stream()
+                        .skip(1)
+                        .limit(1)
+                        .allMatch(each -> reached.filter(each::precedes).isPresent());
     }
 
     boolean isInPast() {
@@ -168,16 +220,22 @@ final class HistoryCursor {
         return !hasAdded && (isInPast() || run.replay().isBeforeItsWait());
     }
 
-    /// Whether the workflow takes the new branch here. A yes is an entry, and a no is an answer of the journal.
+    /// Whether the workflow takes the new branch. A yes is an entry, and a no is an answer of the journal.
     boolean patched(String name) throws InterruptedException {
         String subject = "the marker '" + Names.text("the name of a marker", name) + "'"; // part of the format
         parent.requireRepeatable(subject);
         parent.begin(subject);
+        if (!markers.containsKey(name)) {
+            markers.put(name, decide(History.Operation.marker(name), subject));
+        }
+        return markers.getOrDefault(name, false);
+    }
+
+    private boolean decide(History.Operation marker, String question) throws InterruptedException {
         load(Optional.empty());
         Journal journal = parent.journal();
-        String question = journal.question(subject);
-        History.Operation marker = History.Operation.marker(name, question);
-        if (pass(marker, Optional.empty()) != Known.NEW) {
+        // A run from a checkpoint may ask long after the place of the entry.
+        if ((skipsHistory() && ahead.remove(marker) != null) || moveTo(marker) != Known.NEW) {
             return true;
         } else if (journal.recall(question).isPresent()) {
             return false;
@@ -185,6 +243,7 @@ final class HistoryCursor {
         // The requests of earlier releases have answers, but no entries.
         if (isInPast()
                 || run.replay().isBeforeItsWait()
+                || isAtPassedCheckpoint()
                 || (!hasOwnEntries && !skipsHistory() && journal.hasAnswersAhead())) {
             journal.keep(question, Answer.of(false), true);
             return false;

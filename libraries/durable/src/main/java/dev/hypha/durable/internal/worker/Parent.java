@@ -80,7 +80,7 @@ public final class Parent {
         return swallowedStops;
     }
 
-    long storeTime() {
+    public long storeTime() {
         return runs.storeTime();
     }
 

@@ -96,8 +96,8 @@ final class RunWarnings {
     /// Warns of the messages that some ended calls have not read.
     static void checkUnread(DurableStore store, long[] ended) {
         if (ended.length > 0) {
-            store.inbox()
-                    .claimUnread(ended)
+            store.unreadMessages()
+                    .claim(ended)
                     .forEach(it -> LOG.warn(
                             "HYP-DUR-029 the durable call '{}' has ended with unread messages: {}, such as of the topic '{}'. 'hypha durable timeline' lists them. To end only with an empty inbox, use Durable.closeInbox",
                             it.id(),

@@ -68,6 +68,7 @@ final class UpkeepLoop {
                 + attempt(() -> store.schedules().fire(damage::failed))
                 + attempt(upkeep::expire)
                 + attempt(store.undoing()::advanceWaiting)
+                + attempt(store.lentKeys()::lend)
                 + attempt(() -> store.successors().startDue(damage::failed))
                 + attempt(() -> sweeper.turn(store) ? 1 : 0);
         if (released > 0) {
@@ -78,7 +79,7 @@ final class UpkeepLoop {
             long began = System.nanoTime();
             countAt = began + COUNT_PERIOD_NANOS;
             var _ = attempt(() -> {
-                RunWarnings.checkUnread(store, store.inbox().endedWithNotices());
+                RunWarnings.checkUnread(store, store.unreadMessages().endedWithNotices());
                 upkeep.tidy();
                 deadLetters = store.queries().deadLetters();
                 checkLimits(store.limits());
