@@ -1,5 +1,6 @@
 package dev.hypha.compatibility;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.cluster.ClusterConfig;
@@ -9,6 +10,7 @@ import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlResult;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,5 +66,46 @@ class SqlTest {
                     .isComplete();
             assertEquals(remembers, sql.query("from ended_tasks").report().isComplete());
         }
+    }
+
+    static List<ReleasedState> statesWithSql() throws IOException {
+        return states().stream().filter(each -> each.has("sql")).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("statesWithSql")
+    void eitherReleaseReadsTheFilesOfBoth(ReleasedState state, @TempDir Path folder) throws Exception {
+        try (ClusterRuntime today = ClusterRuntime.builder()
+                .config(ClusterConfig.load(withSales(folder, "today", "1.200,50"), Map.of()))
+                .listen("tcp://127.0.0.1:0")
+                .start()) {
+            String peer = "--peer=" + today.endpoint().orElseThrow();
+            String query = "select sum(n) from sales";
+            try (ChildJvm _ = hypha(
+                    state,
+                    "node",
+                    peer,
+                    "--listen=tcp://127.0.0.1:0",
+                    "--config=" + withSales(folder, "then", "0,25"))) {
+                Sql sql = Sql.of(today).waiting(Duration.ofMinutes(1));
+                Await.until(() -> sql.query("from loads").rows().size() == 2);
+                assertEquals("[[1200.75]]", sql.strict().query(query).rows().toString());
+                try (ChildJvm client = hypha(state, "sql", peer, "--strict", "--answer-timeout=60s", query)) {
+                    assertHas(client.endsWith(0), "1200.75");
+                }
+            }
+        }
+    }
+
+    private static Path withSales(Path folder, String node, String amount) throws IOException {
+        Path sales = Files.writeString(folder.resolve(node + ".csv"), "shop;n\nA;" + amount + "\n");
+        return Files.writeString(folder.resolve(node + ".yaml"), "sql: {tables: {sales: '" + sales + "'}}");
+    }
+
+    private static ChildJvm hypha(ReleasedState state, String... arguments) throws IOException {
+        return JvmCommand.of("dev.hypha.cli.Main", List.of(arguments))
+                .classPath(state.classPath())
+                .variables(Map.of("HYPHA_METRICS_LISTEN", "off"))
+                .start();
     }
 }

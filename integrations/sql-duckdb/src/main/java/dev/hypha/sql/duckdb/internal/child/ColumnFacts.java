@@ -133,7 +133,8 @@ public record ColumnFacts(
         return new ColumnFacts(file, name, declared, kinds, examples, signs, counts.plus(other.counts));
     }
 
-    List<Object> asRow() {
+    /// Nodes exchange this form, so its lists may only grow at their ends.
+    public List<Object> asRow() {
         return List.of(
                 file,
                 name,
@@ -157,7 +158,7 @@ public record ColumnFacts(
     }
 
     /// Shares repeated strings, because a node keeps this for each column of up to 100,000 files.
-    static ColumnFacts of(List<?> row) {
+    public static ColumnFacts of(List<?> row) {
         List<?> signs = (List<?>) row.get(5);
         List<?> counts = (List<?>) row.get(6);
         return new ColumnFacts(

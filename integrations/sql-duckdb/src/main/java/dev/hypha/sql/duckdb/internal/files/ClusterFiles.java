@@ -180,11 +180,7 @@ public final class ClusterFiles {
                 throw refusal.from(node);
             });
             (description.lacksFiles() ? onlyDeclared : facts)
-                    .add(description
-                            .facts()
-                            .orElseGet(() ->
-                                    new TableFacts(description.columns(), List.of(), List.of(), description.notes()))
-                            .on(node));
+                    .add(description.known().on(node));
         });
         facts.addAll(onlyDeclared); // the files decide on the order of columns
         List<TableColumn> columns = TableTypes.decide(session, facts, report);

@@ -82,20 +82,26 @@ final class FileFunctions {
     }
 
     /// @param columns and `notes` serve older releases, which neither send nor read `facts`
+    /// @param facts from [TableFacts#bytes]
+    @SuppressWarnings("ArrayRecordComponent") // it only carries the bytes, and is never compared
     record Description(
             List<TableColumn> columns,
             List<String> notes,
             Optional<Refusal> refusal,
             List<Long> fingerprints,
-            Optional<TableFacts> facts,
+            byte[] facts,
             boolean isTentative) {
         Description {
-            facts = Objects.requireNonNullElse(facts, Optional.empty());
+            facts = Objects.requireNonNullElse(facts, new byte[0]);
             fingerprints = Objects.requireNonNullElse(fingerprints, List.of()); // the third release sends none
         }
 
+        TableFacts known() {
+            return facts.length > 0 ? TableFacts.of(facts) : new TableFacts(columns, List.of(), List.of(), notes);
+        }
+
         boolean lacksFiles() {
-            return facts.isPresent() && fingerprints.isEmpty();
+            return facts.length > 0 && fingerprints.isEmpty();
         }
     }
 
@@ -185,10 +191,10 @@ final class FileFunctions {
                     alone.notes(),
                     Optional.empty(),
                     open.table().fingerprints(),
-                    Optional.of(facts),
+                    facts.bytes(),
                     open.isTentative());
         } catch (SqlException e) {
-            return new Description(List.of(), List.of(), Refusal.of(e), List.of(), Optional.empty(), false);
+            return new Description(List.of(), List.of(), Refusal.of(e), List.of(), new byte[0], false);
         } finally {
             borrowed.forEach(Session::close);
         }

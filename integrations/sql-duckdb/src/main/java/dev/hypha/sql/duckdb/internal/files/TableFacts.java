@@ -2,6 +2,8 @@ package dev.hypha.sql.duckdb.internal.files;
 
 import dev.hypha.NodeId;
 import dev.hypha.sql.duckdb.internal.child.ColumnFacts;
+import dev.hypha.sql.internal.Values;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -39,5 +41,37 @@ public record TableFacts(
                         .toList(),
                 appended,
                 notes.stream().map(note -> "on node " + node + ": " + note).toList());
+    }
+
+    /// Released nodes refuse a result with a record that they do not know, but pass over bytes.
+    byte[] bytes() {
+        return Values.bytesOf(
+                List.of(rowsOf(stored), texts.stream().map(ColumnFacts::asRow).toList(), rowsOf(appended), notes));
+    }
+
+    static TableFacts of(byte[] bytes) {
+        List<?> parts = Values.readList(ByteBuffer.wrap(bytes));
+        return new TableFacts(
+                columnsAt(parts, 0),
+                listAt(parts, 1).map(each -> ColumnFacts.of((List<?>) each)).toList(),
+                columnsAt(parts, 2),
+                listAt(parts, 3).map(String::valueOf).toList());
+    }
+
+    private static List<List<Object>> rowsOf(List<TableColumn> columns) {
+        return columns.stream()
+                .map(each -> List.<Object>of(each.name(), each.type(), each.guessed()))
+                .toList();
+    }
+
+    private static List<TableColumn> columnsAt(List<?> parts, int at) {
+        return listAt(parts, at)
+                .map(each -> (List<?>) each)
+                .map(row -> new TableColumn((String) row.get(0), (String) row.get(1), (Boolean) row.get(2)))
+                .toList();
+    }
+
+    private static Stream<?> listAt(List<?> parts, int at) {
+        return ((List<?>) parts.get(at)).stream();
     }
 }
