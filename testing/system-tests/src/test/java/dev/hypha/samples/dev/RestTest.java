@@ -283,8 +283,8 @@ class RestTest {
                 .at("/tasks/0/id")
                 .asText();
 
-        assertEquals("waiting", curl.get(task).get("state").asText());
-        assertEquals(1, curl.get(task).at("/children/succeeded").asInt());
+        JsonNode waiting = curl.await(task, it -> it.get("state").asText().equals("waiting"));
+        assertEquals(1, waiting.at("/children/succeeded").asInt());
         assertEquals(child, curl.get(task + "/tree").get("deepestRunning").asText());
         assertTrue(curl.get("/tasks/" + child + "/stack").toString().contains("Shop.reserve"));
         assertFalse(curl.get(task + "/explain").at("/placement/verdicts").isEmpty());
