@@ -148,6 +148,11 @@ final class LibraryCallHost implements CallHost {
     }
 
     @Override
+    public boolean isCutOff() {
+        return node.departure().isCutOff();
+    }
+
+    @Override
     public Optional<String> currentFunction() {
         return Optional.ofNullable(Execution.currentOrNull())
                 .map(call -> call.function().name());

@@ -109,6 +109,15 @@ final class Batch implements AutoCloseable {
         }
     }
 
+    /// A kill or a drain must not become the outcome of a call.
+    private static void assertOnlyDrawnFailures(Connection connection) throws SQLException {
+        assertEquals(
+                List.of(),
+                TestDatabase.sql(
+                        connection,
+                        "SELECT id || ' ' || failure FROM $outcomes JOIN $calls USING (seq) WHERE failure NOT LIKE '%as drawn%' AND (state = 'FAILED' OR function_name <> 'model.run')"));
+    }
+
     private void drain() {
         runtime.close();
         workflows.die();
@@ -125,6 +134,7 @@ final class Batch implements AutoCloseable {
         String live = "SELECT seq FROM $queue JOIN $calls USING (seq) WHERE state <> 'dead' AND ";
         try (Connection connection = database.source().getConnection()) {
             Await.until(() -> frames + " workflows at rest; " + lagging(), () -> {
+                assertOnlyDrawnFailures(connection);
                 var _ = lagging();
                 return TestDatabase.sql(connection, live + "function_name = 'model.run'")
                                         .size()

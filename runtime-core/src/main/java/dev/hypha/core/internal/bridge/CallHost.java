@@ -74,4 +74,9 @@ public interface CallHost {
 
     /// Runs an action once, when the node begins to close or drain; at once if it has begun. It must not block.
     void whenRetired(Runnable action);
+
+    /// Whether the node cancels its calls, at the end of a drain or at a kill.
+    ///
+    /// @return true from then on
+    boolean isCutOff();
 }

@@ -477,8 +477,10 @@ public final class Run implements StoredRun {
             why = stop;
             chosen = decided;
         }
-        Report report = chosen.orElseGet(() ->
-                new RunEnding(this, why == Stop.HAND_BACK, why == Stop.NONE && runs.isRetired()).reportOf(outcome));
+        // A killed node cancels the calls that start before its worker has stopped.
+        boolean isLeaving = runs.isRetired() || context().host().isCutOff();
+        Report report = chosen.orElseGet(
+                () -> new RunEnding(this, why == Stop.HAND_BACK, why == Stop.NONE && isLeaving).reportOf(outcome));
         return context()
                 .cluster()
                 .restartCheck()
