@@ -250,4 +250,25 @@ class MessagesTest extends WithWorkers {
             assertEquals(0, describe("basket").crashes());
         }
     }
+
+    @Test
+    void aCrashRightAfterAwaitFirstAndReceiveDoesNotParkTheWorkflow() throws Exception {
+        start();
+        CountDownLatch works = new CountDownLatch(1);
+        submitParent("basket", () -> {
+            Durable.current().awaitFirst("next", FOR_EVER, Event.message("item"));
+            String item = item("item");
+            works.await();
+            return item;
+        });
+        awaitRest("basket", "'next'");
+        database.sql("CREATE TABLE noted AS SELECT waiting FROM $queue");
+        durable.send("basket", "item", "1", "tea");
+        Await.until(() -> database.count("$waits WHERE state = 'taken'") == 1);
+        runtime.kill(runtime.self().id());
+        database.sql("UPDATE $queue SET waiting = (SELECT waiting FROM noted)"); // the worker had not noted more
+        works.countDown();
+        crashAndRestart();
+        assertEquals("tea", join("basket"));
+    }
 }

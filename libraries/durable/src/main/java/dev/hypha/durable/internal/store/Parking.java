@@ -196,6 +196,16 @@ public final class Parking {
                 > 0;
     }
 
+    /// Wakes those calls of a lost worker that had left the `awaitFirst` which it noted last. They may have taken its
+    /// message since, so its conditions do not tell.
+    static void wakeIfPassed(Sql sql, long[] seqs) throws SQLException {
+        long[] passed = sql.longs("""
+                SELECT seq FROM $queue q WHERE seq {in} AND (SELECT 1 FROM $waits WHERE seq = q.seq AND kind = 'first'
+                    AND value IS NOT NULL AND {position}(q.waiting, ? || name || ?) = 1 LIMIT 1) = 1
+                """, seqs, "awaits in '", "'");
+        var _ = wake(sql, passed);
+    }
+
     /// Takes some notices of parked calls.
     ///
     /// @return whether it has taken any

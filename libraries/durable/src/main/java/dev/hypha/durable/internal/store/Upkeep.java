@@ -57,6 +57,7 @@ public final class Upkeep {
     private static int recover(Sql sql, long owner) throws SQLException {
         long[] seqs = sql.longs("SELECT seq FROM $queue WHERE owner = ? LIMIT ? {skip}", owner, BATCH);
         Set<Long> waited = new Endings(sql).park(LiveRow.lockAll(sql, seqs), LiveRow::waiting);
+        Parking.wakeIfPassed(sql, seqs);
         for (long seq : seqs) {
             if (waited.contains(seq)) {
                 continue;
