@@ -92,7 +92,7 @@ final class Readers<T> implements Emitter<T>, Closeable {
     /// Reads until nothing is waiting.
     Readers<T> drain() throws IOException {
         for (int rounds = 0; rounds < 2 || hasMore; rounds++) {
-            assertTrue(rounds < 2000, supplies::toString);
+            assertTrue(rounds < 2000 + events.size(), supplies::toString); // low thresholds read a few rows a round
             now += 20;
             round();
         }
