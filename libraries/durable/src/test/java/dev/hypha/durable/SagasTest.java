@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.testkit.internal.Await;
 import java.sql.Connection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +140,25 @@ class SagasTest extends WithWorkers {
         assertEquals(
                 List.of("step ship succeeded", "compensation refund withdrawn", "step mail succeeded"),
                 timeline("sale"));
+    }
+
+    @Test
+    void aChangeInATransactionDoesNotFailBecauseOthersWrite() throws Exception {
+        start();
+        submitParent("open", () -> signal("end"));
+        var others = CompletableFuture.runAsync(() -> {
+            for (int each = 0; each < 100; each++) {
+                durable.submit("other " + each, once("other"));
+            }
+        });
+        try (Connection connection = database.source().getConnection()) {
+            connection.setAutoCommit(false);
+            for (int each = 0; each < 100; each++) {
+                assertTrue(durable.in(connection).signal("open", "note " + each, "!"));
+                connection.commit();
+            }
+        }
+        others.join();
     }
 
     @Test

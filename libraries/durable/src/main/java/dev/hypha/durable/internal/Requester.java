@@ -57,6 +57,9 @@ record Requester(DurableService service, List<Identity> askers) {
         boolean submits = request instanceof Request.Submit;
         Rights rights = joined.isPresent() && submits ? new Rights(own.node(), own.askers(), false) : own;
         boolean changes = request.effect() != Request.Effect.READS;
+        if (changes && (!submits || parent.isPresent())) { // these read first
+            joined.ifPresent(it -> it.store().lockForWriting());
+        }
         if (changes && !submits) {
             joined.ifPresent(it -> it.store().check(false));
         }

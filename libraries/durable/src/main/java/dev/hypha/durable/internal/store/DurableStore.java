@@ -54,6 +54,12 @@ public final class DurableStore implements AutoCloseable {
         });
     }
 
+    /// Waits for SQLite's one write lock. A transaction that reads before that fails if another one writes meanwhile.
+    public void lockForWriting() {
+        var _ = database.single(
+                sql -> sql.dialect() instanceof SqliteDialect ? sql.update("DELETE FROM $pokes WHERE 0") : 0);
+    }
+
     /// A random text that the tables got when they were created.
     public String id() {
         return id;
