@@ -172,7 +172,9 @@ class FixedFormTest {
         ForyCodec reader = codec(List.of(Item.class, Size.class));
         ValueCodec agreed = agreed(writer, reader);
         List<Item> items = items(1_000);
-        assertEquals(FixedForms.LIST_MARK, Wire.bytes(agreed, items)[0]);
+        byte[] cold = Wire.bytes(agreed, items);
+        assertEquals(FixedForms.LIST_MARK, cold[0]);
+        assertEquals(items, Wire.value(reader, cold));
         assertFalse(writer.isReadyToWrite(Item.class));
         Await.value(
                 () -> {

@@ -10,7 +10,6 @@ import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,7 +99,7 @@ final class PreparedTypesTest {
         assertFalse(codec.agreedWith(Set.of()).isReadyToWrite(Line.class));
 
         var _ = Wire.value(codec, few);
-        assertFalse(isReadyToRead(declared("list"), Wire.bytes(agreed, List.copyOf(Collections.nCopies(200, LINE)))));
+        assertFalse(isReadyToRead(declared("list"), Wire.bytes(codec, List.of(LINE))));
     }
 
     @Test
