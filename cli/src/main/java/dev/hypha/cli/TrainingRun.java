@@ -39,11 +39,12 @@ final class TrainingRun {
     ///
     /// @param arguments the classes of more programs to run
     /// @throws IOException if there is no place for temporary files
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         Thread.ofPlatform().daemon().name("limit").start(TrainingRun::endIfItHangs);
         Path folder = Files.createTempDirectory("hypha-training");
         try {
             new TrainingRun(folder).run();
+            new TrainingBatch().run(CLUSTER);
             for (String program : arguments) {
                 run(program);
             }
