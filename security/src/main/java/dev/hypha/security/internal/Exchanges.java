@@ -1,5 +1,6 @@
 package dev.hypha.security.internal;
 
+import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -7,6 +8,7 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -30,7 +32,12 @@ public final class Exchanges {
     public static <T> HttpResponse<T> send(
             HttpClient client, HttpRequest request, BodyHandler<T> handler, Duration timeout)
             throws ExecutionException, TimeoutException, InterruptedException {
-        CompletableFuture<HttpResponse<T>> answer = client.sendAsync(request, handler);
+        CompletableFuture<HttpResponse<T>> answer;
+        try {
+            answer = client.sendAsync(request, handler);
+        } catch (RejectedExecutionException e) { // a client that is closed a moment earlier fails its answer instead
+            throw new ExecutionException(new IOException("closed", e));
+        }
         try {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
