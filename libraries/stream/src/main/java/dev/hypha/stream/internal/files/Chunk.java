@@ -27,11 +27,28 @@ final class Chunk<T> {
 
     /// Reads from an offset on, and the bytes before it that a [Mark] covers.
     Chunk(OpenFile file, Head<T> head, long offset, long rowsUntil, long until) throws IOException {
+        this(head, offset, rowsUntil, until, file.read(baseOf(offset), until));
+    }
+
+    /// @param buffer one with [#lengthOf] bytes
+    Chunk(OpenFile file, Head<T> head, long offset, long rowsUntil, byte[] buffer) throws IOException {
+        this(head, offset, rowsUntil, baseOf(offset) + buffer.length, file.read(baseOf(offset), buffer));
+    }
+
+    private Chunk(Head<T> head, long offset, long rowsUntil, long until, byte[] bytes) {
         this.head = head;
-        this.base = Math.max(0, offset - Mark.SPAN);
+        this.base = baseOf(offset);
         this.until = until;
-        this.bytes = file.read(base, until);
+        this.bytes = bytes;
         this.rowsEnd = (int) Math.min(bytes.length, rowsUntil - base);
+    }
+
+    private static long baseOf(long offset) {
+        return Math.max(0, offset - Mark.SPAN);
+    }
+
+    static int lengthOf(long offset, long until) {
+        return Math.toIntExact(until - baseOf(offset));
     }
 
     /// Decodes the usual rows from an offset on. It takes the first line for a row, which is wrong within quotes; but

@@ -125,10 +125,11 @@ final class ChunkRows<T> {
         return target.origins.of(chunk.base + at);
     }
 
-    /// How many bytes probably have the rows of the next batch.
+    /// How many bytes probably have the rows of the next batch. It is rounded, so that [ChunkBuffers] fit again.
     int nextLength(int unlessKnown) {
         return rows == 0
                 ? unlessKnown
-                : Math.clamp((at - first) * (Columns.ROWS + 64L) / rows, CHUNK_MIN, CHUNK_MAX) & -Integer.BYTES;
+                : Math.clamp((at - first) * (Columns.ROWS + 64L) / rows + CHUNK_MIN - 1, CHUNK_MIN, CHUNK_MAX)
+                        & -CHUNK_MIN;
     }
 }

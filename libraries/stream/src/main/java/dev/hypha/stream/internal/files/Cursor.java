@@ -260,7 +260,9 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
         }
         if (searched < limit && !isInDoubt) {
             return Supply.MORE;
-        } else if (hasBacklog() && (mark.offset() == before || endsInput)) {
+        }
+        ahead.buffers.clear();
+        if (hasBacklog() && (mark.offset() == before || endsInput)) {
             return Supply.UNAVAILABLE;
         }
         return endsInput ? Supply.ENDED : Supply.CAUGHT_UP;
@@ -285,7 +287,9 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
         }
         for (int length = chunkLength; mark.offset() == before && searched < limit && !isInDoubt; length *= 2) {
             long until = Math.min(limit, before + length);
-            readChunk(file, new Chunk<>(file, head, before, until, until), out);
+            byte[] buffer = ahead.buffers.take(Chunk.lengthOf(before, until));
+            readChunk(file, new Chunk<>(file, head, before, until, buffer), out);
+            ahead.buffers.giveBack(buffer);
         }
         if (mark.details().early() == 0 && !mark.isShort() && !isPacked) {
             mark = mark.withEarly(Mark.earlyOf(head, file, mark.offset()));

@@ -44,7 +44,12 @@ record PlainFile(FileChannel channel, long start) implements OpenFile {
 
     @Override
     public byte[] read(long from, long to) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(to - from));
+        return read(from, new byte[Math.toIntExact(to - from)]);
+    }
+
+    @Override
+    public byte[] read(long from, byte[] buffer) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(buffer);
         while (bytes.hasRemaining()) {
             if (channel.read(bytes, start + from + bytes.position()) < 0) {
                 return Arrays.copyOf(bytes.array(), bytes.position());

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,8 @@ final class ReadAhead<T> {
     private static final Executor HELPERS = helpers();
 
     private record Part<T>(long offset, long until, FutureTask<Chunk<T>> task) {}
+
+    final ChunkBuffers buffers = new ChunkBuffers();
 
     private final Map<Cursor<T>, Deque<Part<T>>> parts = new HashMap<>();
 
@@ -73,7 +76,13 @@ final class ReadAhead<T> {
             return Optional.empty();
         }
         Deque<Part<T>> own = parts.computeIfAbsent(cursor, _ -> new ArrayDeque<>());
-        own.removeIf(part -> part.offset + PART_BYTES <= offset || part.until >= limit);
+        while (!own.isEmpty() && own.getFirst().offset + PART_BYTES <= offset) {
+            FutureTask<Chunk<T>> passed = own.removeFirst().task;
+            if (passed.state() == Future.State.SUCCESS) { // otherwise a helper may still write into its buffer
+                buffers.giveBack(passed.resultNow().bytes);
+            }
+        }
+        own.removeIf(part -> part.until >= limit);
         if (BUSY.get() < BUSY_MAX && cursor.head.lines().isUtf8()) {
             askForMore(cursor, own, limit);
         }
@@ -106,9 +115,10 @@ final class ReadAhead<T> {
             if (until >= limit) {
                 return;
             }
+            byte[] buffer = buffers.take(Chunk.lengthOf(offset, until));
             FutureTask<Chunk<T>> task = new FutureTask<>(() -> {
                 try (OpenFile file = seen.open()) {
-                    Chunk<T> chunk = new Chunk<>(file, cursor.head, offset, offset + PART_BYTES, until);
+                    Chunk<T> chunk = new Chunk<>(file, cursor.head, offset, offset + PART_BYTES, buffer);
                     chunk.decodeAhead(offset);
                     return chunk;
                 }

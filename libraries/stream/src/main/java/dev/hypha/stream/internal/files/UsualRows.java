@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.stream.Columns;
 import dev.hypha.stream.internal.data.RecordAccess;
+import dev.hypha.stream.internal.files.values.Scalar;
 import dev.hypha.stream.internal.files.values.ShortTexts;
 import dev.hypha.stream.internal.files.values.Shortcuts;
 import dev.hypha.stream.internal.files.values.Words;
@@ -12,6 +13,7 @@ import dev.hypha.text.Separator;
 import dev.hypha.text.internal.JoinedRows;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.RecordComponent;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -58,6 +60,10 @@ final class UsualRows {
     /// The inner columns of whole numbers. The search for their last digit also finds the end of the cell.
     private final boolean[] isWhole;
 
+    /// The readers of the inner columns of times. A time mostly is as long as the one above, which spares the search
+    /// for its end.
+    private final Scalar.@Nullable Shortcut[] times;
+
     private UsualRows(
             Shared shared,
             List<CsvField> fields,
@@ -84,9 +90,13 @@ final class UsualRows {
                 .findFirst()
                 .orElseThrow();
         this.isWhole = new boolean[fieldOfColumn.length];
+        this.times = new Scalar.Shortcut[fieldOfColumn.length];
         for (int column = firstUsed + 1; column < fieldOfColumn.length - 1; column++) {
             int field = fieldOfColumn[column];
             isWhole[column] = field != NONE && (types[field] == long.class || types[field] == int.class);
+            if (field != NONE && types[field] == Instant.class && separator != ':') {
+                times[column] = fields.get(field).scalar().orElseThrow().shortcut();
+            }
         }
     }
 
@@ -122,8 +132,9 @@ final class UsualRows {
         int row = from;
         Object[] values = absent.clone();
         long[] wholes = new long[values.length];
+        int[] lengths = new int[fieldOfColumn.length];
         while (row < until && events.size() < Columns.ROWS) {
-            int next = readRow(bytes, row, bytes.length - Words.SLACK, values, wholes, events);
+            int next = readRow(bytes, row, bytes.length - Words.SLACK, values, wholes, lengths, events);
             if (next == NONE) {
                 break;
             }
@@ -133,7 +144,10 @@ final class UsualRows {
     }
 
     /// Returns where the next row begins, or [#NONE].
-    private int readRow(byte[] bytes, int from, int to, Object[] values, long[] wholes, List<Object> events) {
+    ///
+    /// @param lengths those of the cells that were searched last, by column
+    private int readRow(
+            byte[] bytes, int from, int to, Object[] values, long[] wholes, int[] lengths, List<Object> events) {
 
         boolean hasLinesWithin = false;
         int at = from;
@@ -147,7 +161,14 @@ final class UsualRows {
                 at += digits + 1;
                 continue;
             }
+            @Nullable Object time = readTime(column, bytes, at, at + lengths[column], to);
+            if (time != null) {
+                values[fieldOfColumn[column]] = time;
+                at += lengths[column] + 1;
+                continue;
+            }
             int end = plainEnd(bytes, at, to);
+            lengths[column] = end - at;
             int quote = 0;
             boolean isPlain = end < to && (bytes[end] == separator || isLineEnd(bytes[end]));
             if (!isPlain) {
@@ -193,6 +214,13 @@ final class UsualRows {
         }
         events.add(event);
         return bytes[at - 1] == '\r' && bytes[at] == '\n' ? at + 1 : at;
+    }
+
+    private @Nullable Object readTime(int column, byte[] bytes, int from, int guessedEnd, int to) {
+        Scalar.@Nullable Shortcut reader = times[column];
+        return reader != null && guessedEnd < to && bytes[guessedEnd] == separator
+                ? reader.read(bytes, from, guessedEnd)
+                : null;
     }
 
     private @Nullable Object createOrNull(Object[] values, long[] wholes) {
