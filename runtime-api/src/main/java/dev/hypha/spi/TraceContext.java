@@ -1,5 +1,6 @@
 package dev.hypha.spi;
 
+import java.util.HexFormat;
 import java.util.Optional;
 
 /// The position of a call in a trace: the content of the headers `traceparent` and `tracestate` of W3C Trace Context
@@ -69,7 +70,7 @@ public record TraceContext(long traceIdHigh, long traceIdLow, long spanId, byte 
     ///
     /// @return 32 hexadecimal digits
     public String traceId() {
-        return "%016x%016x".formatted(traceIdHigh, traceIdLow);
+        return HexFormat.of().toHexDigits(traceIdHigh) + HexFormat.of().toHexDigits(traceIdLow);
     }
 
     /// The value of a `traceparent` header.

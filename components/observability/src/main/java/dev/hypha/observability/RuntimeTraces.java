@@ -11,6 +11,7 @@ import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.internal.TraceSource;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
@@ -29,11 +30,11 @@ import java.util.Optional;
 /// on to them, as in any application. Baggage is not sent with calls.
 public final class RuntimeTraces implements RuntimeListener, TraceSource {
     private final Tracer tracer;
-    private final boolean followsCallers;
+    private final boolean followsParents;
 
     private RuntimeTraces(OpenTelemetry openTelemetry) {
         tracer = openTelemetry.getTracer(OpenTelemetryMetrics.SCOPE);
-        followsCallers = UnsampledExecution.suits(openTelemetry);
+        followsParents = UnsampledExecution.suits(openTelemetry);
     }
 
     /// Creates a listener that reports spans to an application's OpenTelemetry.
@@ -51,13 +52,18 @@ public final class RuntimeTraces implements RuntimeListener, TraceSource {
 
     @Override
     public CallListener callSpawned(NodeId node, JoinHandle<?> call) {
-        return new TracedCall(tracer, node, call, Context.current());
+        Context current = Context.current();
+        SpanContext parent = Span.fromContext(current).getSpanContext();
+        // Where a trace begins, only the SDK can decide, because its sampler goes by the id that it draws.
+        return followsParents && parent.isValid() && !parent.isSampled()
+                ? new UnsampledCall(SpanContexts.of(parent).orElseThrow())
+                : new TracedCall(tracer, node, call, current);
     }
 
     @Override
     public ExecutionListener callArrived(
             FunctionDescriptor<?, ?> function, TaskContext context, Optional<TraceContext> caller) {
-        if (followsCallers && caller.isPresent() && !caller.get().isSampled()) {
+        if (followsParents && caller.isPresent() && !caller.get().isSampled()) {
             return new UnsampledExecution(caller.get());
         }
         Context parent = caller.map(from -> Context.root().with(Span.wrap(SpanContexts.of(from))))

@@ -8,6 +8,7 @@ import io.opentelemetry.api.trace.TraceId;
 import io.opentelemetry.api.trace.TraceState;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
 /// Converts the trace contexts of the runtime to those of OpenTelemetry, and back.
@@ -29,6 +30,11 @@ final class SpanContexts {
                 HexFormat.fromHexDigitsToLong(span.getSpanId()),
                 span.getTraceFlags().asByte(),
                 text(span.getTraceState())));
+    }
+
+    static TraceContext childOf(TraceContext parent) {
+        long span = ThreadLocalRandom.current().nextLong() | 1;
+        return new TraceContext(parent.traceIdHigh(), parent.traceIdLow(), span, parent.flags(), parent.state());
     }
 
     /// Members that do not fit are omitted, beginning with the last one, as the W3C Recommendation requires.

@@ -12,7 +12,6 @@ import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +20,17 @@ import org.jspecify.annotations.Nullable;
 final class UnsampledExecution implements ExecutionListener {
     /// OpenTelemetry's API does not show the sampler, but the text of its SDK does.
     private static final Pattern FOLLOWS_CALLERS = Pattern.compile(
-            ", sampler=ParentBased\\{root:\\w+(\\{[^{}]*})?,remoteParentSampled:\\w+,remoteParentNotSampled:AlwaysOffSampler,");
+            ", sampler=ParentBased\\{root:\\w+(\\{[^{}]*})?,remoteParentSampled:\\w+,remoteParentNotSampled:AlwaysOffSampler,"
+                    + "localParentSampled:\\w+,localParentNotSampled:AlwaysOffSampler}");
 
     private final Ids ids;
     private @Nullable Scope scope;
 
     UnsampledExecution(TraceContext caller) {
-        ids = new Ids(caller, ThreadLocalRandom.current().nextLong() | 1);
+        ids = new Ids(SpanContexts.childOf(caller));
     }
 
-    /// Whether it is certain that no execution is recorded if its caller's span was not.
+    /// Whether it is certain that no span is recorded if its parent was not.
     static boolean suits(OpenTelemetry openTelemetry) {
         return FOLLOWS_CALLERS.matcher(openTelemetry.toString()).find();
     }
@@ -55,28 +55,28 @@ final class UnsampledExecution implements ExecutionListener {
 
     @Override
     public Optional<TraceContext> traceContext() {
-        return SpanContexts.of(ids);
+        return Optional.of(ids.trace);
     }
 
-    private record Ids(TraceContext caller, long span) implements SpanContext {
+    private record Ids(TraceContext trace) implements SpanContext {
         @Override
         public String getTraceId() {
-            return TraceId.fromLongs(caller.traceIdHigh(), caller.traceIdLow());
+            return TraceId.fromLongs(trace.traceIdHigh(), trace.traceIdLow());
         }
 
         @Override
         public String getSpanId() {
-            return SpanId.fromLong(span);
+            return SpanId.fromLong(trace.spanId());
         }
 
         @Override
         public TraceFlags getTraceFlags() {
-            return TraceFlags.fromByte(caller.flags());
+            return TraceFlags.fromByte(trace.flags());
         }
 
         @Override
         public TraceState getTraceState() {
-            return SpanContexts.state(caller.state());
+            return SpanContexts.state(trace.state());
         }
 
         @Override

@@ -93,6 +93,9 @@ public record Demands(Map<String, Long> resources, boolean rejecting, List<Toler
 
     static void writeResources(Map<String, Long> resources, WireWriter out) {
         out.writeVarInt(resources.size());
+        if (resources.isEmpty()) {
+            return; // as in most calls that only carry a trace or a name
+        }
         new TreeMap<>(resources).forEach((name, amount) -> {
             out.writeString(name);
             out.writeLong(amount);
