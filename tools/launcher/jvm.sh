@@ -14,6 +14,9 @@ user_sets() { [[ " ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:
 # Adds an option, unless the user's own options match the pattern.
 unless_set() { user_sets "$1" || JVM_OPTIONS+=("$2"); }
 
+# Registering Netty's events with the flight recorder would delay the first connection by more than 100 ms.
+unless_set "netty\.jfr|$OPTION_FILES" -Dio.netty.jfr.enabled=false
+
 # Tells nodes the commit of Hypha, if it is known.
 pass_commit() { [[ -z "$1" ]] || JVM_OPTIONS+=("-Dhypha.commit=$1"); }
 
@@ -30,10 +33,17 @@ start_lean() {
 # On a small node the second compiler takes its time from the calls. By default it begins after 5,000 of them, and
 # needs more time for the code around a call than it saves in the next 20,000. Hot loops still get it at once.
 optimize_later_if_small() {
-    (($(nproc 2>/dev/null || echo 99) <= 2)) || return 0
-    user_sets "Tier4|CompileThreshold|$OPTION_FILES" ||
-        JVM_OPTIONS+=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=100000)
+    ! may_delay_compiler || JVM_OPTIONS+=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=100000)
 }
+
+# A run begins with loops that are hot only once, over manifests and elliptic curves. The profiles in the cache would
+# hand them to the second compiler at once, which on a small machine delays the workers' start.
+optimize_run_later_if_small() {
+    ! may_delay_compiler || JVM_OPTIONS+=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=400000
+        -XX:Tier4BackEdgeThreshold=400000 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining)
+}
+
+may_delay_compiler() { (($(nproc 2>/dev/null || echo 99) <= 2)) && ! user_sets "Tier4|CompileThreshold|$OPTION_FILES"; }
 
 # Replaces this process by Java, which so gets the signals. The first argument is the class path.
 run() {

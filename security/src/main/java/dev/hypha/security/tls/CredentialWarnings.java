@@ -88,7 +88,8 @@ final class CredentialWarnings {
         Instant begins = certificate.getNotBefore().toInstant();
         Instant ends = certificate.getNotAfter().toInstant();
         Duration left = Duration.between(now, ends);
-        if (left.compareTo(Duration.between(begins, ends).dividedBy(LAST_PART)) > 0) {
+        // Dividing a Duration initializes BigDecimal, which takes 20 ms of a start.
+        if (left.multipliedBy(LAST_PART).compareTo(Duration.between(begins, ends)) > 0) {
             return Optional.empty();
         }
         String when = left.isNegative()

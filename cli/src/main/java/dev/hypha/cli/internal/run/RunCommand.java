@@ -71,7 +71,8 @@ final class RunCommand extends Subcommand {
     public Integer call() throws InterruptedException {
         Messages messages = new Messages(System.err);
         try {
-            RunCache cache = RunCache.open(surroundings().environment());
+            RunCache cache =
+                    RunCache.open(surroundings().environment(), surroundings().clock());
             Workers workers = chooseWorkers(cache, messages);
             ProgramWords given = ProgramWords.split(words);
             Program program =

@@ -22,12 +22,17 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// From the files of a command line to a main method, without workers.
@@ -38,7 +43,11 @@ class ProgramTest {
     Path folder;
 
     private RunCache cache() throws IOException {
-        return RunCache.open(Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString()));
+        return cacheAt(Instant.now());
+    }
+
+    private RunCache cacheAt(Instant now) throws IOException {
+        return RunCache.open(Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString()), InstantSource.fixed(now));
     }
 
     private Program read(Path... files) throws IOException {
@@ -186,5 +195,22 @@ class ProgramTest {
         assertEquals(
                 List.of(fresh, foreign),
                 Stream.of(old, fresh, foreign).filter(Files::exists).toList());
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aJarIsReadOnceUntilItChangesEvenIfItKeepsItsSizeAndTime() throws IOException {
+        Path jar = Files.setLastModifiedTime(write("shop.jar", "old"), FileTime.fromMillis(0));
+        FileTime changed = (FileTime) Files.getAttribute(jar, "unix:ctime");
+        RunCache later = cacheAt(changed.toInstant().plus(Duration.ofHours(1)));
+        assertEquals(
+                List.of("too new to keep"),
+                cacheAt(changed.toInstant()).linesAbout(jar, "text", _ -> List.of("too new to keep")));
+        assertEquals(List.of("old"), later.linesAbout(jar, "text", Files::readAllLines));
+        assertEquals(List.of("old"), later.linesAbout(jar, "text", _ -> List.of("read again")));
+        while (changed.equals(Files.getAttribute(jar, "unix:ctime"))) {
+            Files.setLastModifiedTime(write("shop.jar", "new"), FileTime.fromMillis(0));
+        }
+        assertEquals(List.of("new"), later.linesAbout(jar, "text", Files::readAllLines));
     }
 }

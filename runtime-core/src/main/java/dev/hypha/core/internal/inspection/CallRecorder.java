@@ -7,10 +7,10 @@ import dev.hypha.spi.internal.NodeLog;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import jdk.jfr.FlightRecorder;
 import org.jspecify.annotations.Nullable;
 
-/// Records calls in the JDK's flight recorder while a recording wants them. Otherwise it costs nothing, because the
-/// JIT compiler removes the check.
+/// Records calls in the JDK's flight recorder while a recording wants them. Otherwise it only reads a flag.
 public final class CallRecorder {
     /// The name of the outcome in recordings if the outcome was reported before the function returned.
     public static final String ABANDONED = "abandoned";
@@ -34,14 +34,19 @@ public final class CallRecorder {
 
     private CallRecorder() {}
 
+    /// Asking an event would register it, which delays the first call by about 100 ms.
+    private static boolean hasRecorder() {
+        return PRESENT && FlightRecorder.isInitialized();
+    }
+
     /// Whether a recording wants any calls.
     private static boolean timesCalls() {
-        return isOn() || (PRESENT && SlowCallEvent.PROBE.isEnabled());
+        return isOn() || (hasRecorder() && SlowCallEvent.PROBE.isEnabled());
     }
 
     /// Whether a recording wants all calls.
     public static boolean isOn() {
-        return PRESENT && CallEvent.PROBE.isEnabled();
+        return hasRecorder() && CallEvent.PROBE.isEnabled();
     }
 
     /// Begins to time the function of an execution.

@@ -1,5 +1,7 @@
 package dev.hypha.cli.internal.run.program;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.classpath.ClassJars;
 import dev.hypha.spi.internal.AtomicFiles;
@@ -11,6 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 
 /// The files that runs make on this machine: compiled programs, packed folders, and a Java for hosts. Each is in a
@@ -19,8 +23,12 @@ public final class RunCache {
     private static final Duration KEPT = Duration.ofDays(30);
     private static final String WORK = "hypha-run";
 
+    /// Two changes within this time may leave a file with the same times.
+    private static final Duration CLOCK_STEP_MAX = Duration.ofSeconds(2);
+
     private final Path root;
     private final Path work;
+    private final InstantSource clock;
 
     /// Writes a file of the cache.
     @FunctionalInterface
@@ -28,14 +36,21 @@ public final class RunCache {
         void write(Path file) throws IOException;
     }
 
-    private RunCache(Path root, NodeFolder work) {
+    /// Finds out something about a file.
+    @FunctionalInterface
+    public interface Reader {
+        List<String> read(Path source) throws IOException;
+    }
+
+    private RunCache(Path root, NodeFolder work, InstantSource clock) {
+        this.clock = clock;
         this.root = root;
         this.work = work.path();
         Runtime.getRuntime().addShutdownHook(new Thread(work::close, "hypha-run-cache"));
     }
 
     /// Opens the user's cache. If that cannot be written, the files last only for this run.
-    public static RunCache open(Map<String, String> environment) throws IOException {
+    public static RunCache open(Map<String, String> environment, InstantSource clock) throws IOException {
         String caches = environment.getOrDefault("XDG_CACHE_HOME", "");
         String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
         Path root = (caches.isBlank() ? Path.of(home, ".cache") : Path.of(caches))
@@ -44,10 +59,10 @@ public final class RunCache {
         try {
             Files.createDirectories(root, AtomicFiles.attributes(root, "rwx------"));
             deleteUnused(root);
-            return new RunCache(root, NodeFolder.create(root, WORK));
+            return new RunCache(root, NodeFolder.create(root, WORK), clock);
         } catch (IOException e) {
             NodeFolder temporary = NodeFolder.create(Path.of(System.getProperty("java.io.tmpdir")), WORK);
-            return new RunCache(temporary.path(), temporary);
+            return new RunCache(temporary.path(), temporary, clock);
         }
     }
 
@@ -73,6 +88,25 @@ public final class RunCache {
             AtomicFiles.publish(draft, Files.createDirectories(folder).resolve(name));
         }
         return Files.setLastModifiedTime(folder, FileTime.from(Instant.now())).resolve(name);
+    }
+
+    /// Returns lines that depend only on a file's content, and reads that only once for all runs.
+    ///
+    /// @param name tells the readers of one file apart
+    public List<String> linesAbout(Path source, String name, Reader reader) throws IOException {
+        if (!source.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+            return reader.read(source);
+        }
+        // Reproducible builds give each version of a jar the same time of modification, but cannot set this one.
+        Instant changed = ((FileTime) Files.getAttribute(source, "unix:ctime")).toInstant();
+        if (changed.plus(CLOCK_STEP_MAX).isAfter(clock.instant())) {
+            return reader.read(source);
+        }
+        String version = List.of(
+                        source.toRealPath(), Files.getAttribute(source, "unix:ino"), Files.size(source), changed)
+                .toString();
+        return Files.readAllLines(
+                file(Digest.of(UTF_8.encode(version)), name, made -> Files.write(made, reader.read(source))));
     }
 
     /// Returns a jar itself, and packs a folder.

@@ -1,8 +1,5 @@
 package dev.hypha.cli.internal.run.program;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.classpath.ClassPathEntry;
 import java.io.IOException;
 import java.net.URI;
@@ -67,8 +64,7 @@ public final class WorkerJars {
 
     /// Reads a jar only once for all runs, because large libraries take seconds.
     private static List<String> usedBy(Path jar, RunCache cache) throws IOException {
-        String hash = Digest.of(UTF_8.encode(jar + " " + Files.size(jar) + " " + Files.getLastModifiedTime(jar)));
-        return Files.readAllLines(cache.file(hash, "used-classes", file -> Files.write(file, JarClasses.usedBy(jar))));
+        return cache.linesAbout(jar, "used-classes", it -> List.copyOf(JarClasses.usedBy(it)));
     }
 
     /// The jar or folder from which the program gets a class.

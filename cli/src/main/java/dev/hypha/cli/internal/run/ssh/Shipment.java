@@ -37,15 +37,15 @@ public final class Shipment {
 
     synchronized ShippedFile java() throws IOException {
         if (java == null) {
-            java = ShippedFile.of(LinkedJava.archive(cache));
+            java = ShippedFile.of(LinkedJava.archive(cache), cache);
         }
         return java;
     }
 
-    private static List<ShippedFile> hashed(List<Path> paths) throws IOException {
+    private List<ShippedFile> hashed(List<Path> paths) throws IOException {
         List<ShippedFile> files = new ArrayList<>();
         for (Path each : paths) {
-            files.add(ShippedFile.of(each));
+            files.add(ShippedFile.of(each, cache));
         }
         return files;
     }

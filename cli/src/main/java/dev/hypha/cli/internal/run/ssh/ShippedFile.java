@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.run.ssh;
 
 import dev.hypha.blobs.internal.transfer.Digest;
+import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,8 +15,10 @@ record ShippedFile(Path path, String hash, long bytes) {
     /// `host.sh` tells its own files by so many digits.
     static final int HASH_DIGITS = 32;
 
-    static ShippedFile of(Path path) throws IOException {
-        return new ShippedFile(path, Digest.of(path), Files.size(path));
+    static ShippedFile of(Path path, RunCache cache) throws IOException {
+        String hash =
+                cache.linesAbout(path, "hash", it -> List.of(Digest.of(it))).getFirst();
+        return new ShippedFile(path, hash, Files.size(path));
     }
 
     /// Its name on a host.

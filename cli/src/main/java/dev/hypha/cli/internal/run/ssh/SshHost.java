@@ -8,15 +8,43 @@ import dev.hypha.cli.internal.run.workers.Host;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A worker on another machine. One SSH connection brings the files that the host lacks, and then becomes the worker's
 /// input and output.
-///
-/// @param port the worker's; 0 for any free one
-public record SshHost(SshTarget target, int port, List<String> javaOptions, Shipment shipment, Messages messages)
-        implements Host {
+public final class SshHost implements Host {
+    private final SshTarget target;
+    private final int port;
+    private final List<String> javaOptions;
+    private final Shipment shipment;
+    private final Messages messages;
+
+    /// Used by one thread after the other.
+    private Optional<RemoteShell> connected = Optional.empty();
+
+    /// Describes a host, and does not connect yet.
+    ///
+    /// @param port the worker's; 0 for any free one
+    public SshHost(SshTarget target, int port, List<String> javaOptions, Shipment shipment, Messages messages) {
+        this.target = target;
+        this.port = port;
+        this.javaOptions = javaOptions;
+        this.shipment = shipment;
+        this.messages = messages;
+    }
+
+    /// If the program does not compile, the shell ends with its input.
+    @Override
+    public void connect() {
+        try {
+            connected = Optional.of(new RemoteShell(target));
+        } catch (LaunchException e) {
+            // The start tries again, and reports it.
+        }
+    }
+
     @Override
     public String name() {
         return target.name();
@@ -24,7 +52,8 @@ public record SshHost(SshTarget target, int port, List<String> javaOptions, Ship
 
     @Override
     public Host.Started start(Program program) throws IOException, InterruptedException {
-        RemoteShell shell = new RemoteShell(target);
+        RemoteShell shell = connected.orElseGet(() -> new RemoteShell(target));
+        connected = Optional.empty();
         try {
             Shipment.Jars jars = shipment.jarsOf(program); // while ssh connects
             shell.logIn();

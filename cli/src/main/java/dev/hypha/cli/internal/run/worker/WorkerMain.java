@@ -65,6 +65,7 @@ public final class WorkerMain {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Djava.awt.headless=true",
+                "-Dio.netty.jfr.enabled=false", // registering those events delays the first connection
                 "-Dstdout.encoding=UTF-8",
                 "-Dstderr.encoding=UTF-8",
                 "-D" + ClassPathCheck.GIVEN + "=" + programJars));
@@ -114,7 +115,6 @@ public final class WorkerMain {
     }
 
     private void run() {
-
         Runtime.getRuntime().addShutdownHook(new Thread(WorkerMain::killChildren, "hypha-run-children"));
         new BackgroundLoop(Thread.ofPlatform().name("hypha-run-input"), this::readLine).start();
         new BackgroundLoop(Thread.ofPlatform().name("hypha-run-silence"), this::countSilence).start();

@@ -9,6 +9,9 @@ public interface Host {
     /// The name of its worker.
     String name();
 
+    /// Begins what needs no program, while that is still being read. Failures show in [#start].
+    default void connect() {}
+
     /// Starts a `WorkerMain`, which then waits for its assignment.
     ///
     /// @throws dev.hypha.cli.internal.run.report.LaunchException with the cause and the remedy

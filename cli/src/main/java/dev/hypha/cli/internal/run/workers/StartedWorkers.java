@@ -38,6 +38,7 @@ public final class StartedWorkers implements Workers {
         this.hosts = hosts;
         this.settings = settings;
         this.messages = messages;
+        hosts.forEach(Host::connect);
         RunLog.setUp(); // before any other thread logs
         this.authority = new RunAuthority();
     }
