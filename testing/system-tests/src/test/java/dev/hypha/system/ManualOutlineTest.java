@@ -50,7 +50,7 @@ class ManualOutlineTest {
     void theWholeManualKeepsItsBudget() throws IOException {
         Set<Path> written = pagesIn(DOCS);
         written.remove(DOCS.resolve("commands.md")); // generated
-        assertAtMost(663_000, written, "the manual");
+        assertAtMost(650_000, written, "the manual");
     }
 
     @Test
