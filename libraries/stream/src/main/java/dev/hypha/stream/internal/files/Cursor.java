@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one file from its [Mark] on. Between reads it has no buffer, unless the file is compressed or [ReadAhead]
-/// has parts of it. Each read includes the bytes that the mark covers, so it never continues in other content.
+/// Reads one file from its [Mark] on. Between reads it has no buffer of its own, unless the file is compressed or
+/// [ReadAhead] has parts of it. Each read includes the bytes that the mark covers, so it never continues in other
+/// content.
 final class Cursor<T> implements Source.Partition<T>, Closeable {
 
     final Head<T> head;
@@ -287,9 +288,13 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
         }
         for (int length = chunkLength; mark.offset() == before && searched < limit && !isInDoubt; length *= 2) {
             long until = Math.min(limit, before + length);
-            byte[] buffer = ahead.buffers.take(Chunk.lengthOf(before, until));
-            readChunk(file, new Chunk<>(file, head, before, until, buffer), out);
-            ahead.buffers.giveBack(buffer);
+            if (isPacked) {
+                readChunk(file, new Chunk<>(file, head, before, until, until), out);
+            } else {
+                byte[] buffer = ahead.buffers.take(Chunk.lengthOf(before, until));
+                readChunk(file, new Chunk<>(file, head, before, until, buffer), out);
+                ahead.buffers.giveBack(buffer);
+            }
         }
         if (mark.details().early() == 0 && !mark.isShort() && !isPacked) {
             mark = mark.withEarly(Mark.earlyOf(head, file, mark.offset()));

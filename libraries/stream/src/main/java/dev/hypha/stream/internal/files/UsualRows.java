@@ -13,6 +13,7 @@ import dev.hypha.text.Separator;
 import dev.hypha.text.internal.JoinedRows;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.RecordComponent;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
@@ -218,9 +219,14 @@ final class UsualRows {
 
     private @Nullable Object readTime(int column, byte[] bytes, int from, int guessedEnd, int to) {
         Scalar.@Nullable Shortcut reader = times[column];
-        return reader != null && guessedEnd < to && bytes[guessedEnd] == separator
-                ? reader.read(bytes, from, guessedEnd)
-                : null;
+        if (reader == null || guessedEnd >= to || bytes[guessedEnd] != separator) {
+            return null;
+        }
+        try {
+            return reader.read(bytes, from, guessedEnd);
+        } catch (DateTimeException | ArithmeticException e) {
+            return null; // the general way names the row
+        }
     }
 
     private @Nullable Object createOrNull(Object[] values, long[] wholes) {

@@ -73,6 +73,7 @@ public final class BothWays {
     public void csv(TextFormat text, String header, List<byte[]> rows) {
         LineDecoder<Row> both = decoder(text, header);
         LineDecoder<Row> general = decoder(text, header);
+        List<byte[]> usualRows = new ArrayList<>();
         for (byte[] row : rows) {
             byte[] bytes = padded(row, row.length % 2 == 0 ? "\n" : "\r\n");
             int end = Lines.PLAIN.rowEnd(
@@ -80,6 +81,12 @@ public final class BothWays {
             List<Row> events = new ArrayList<>();
             int next = both.decodeUsual(bytes, 1, 2, events);
             usual += events.size();
+            for (byte[] above : usualRows.subList(Math.max(0, usualRows.size() - 4), usualRows.size())) {
+                assertSameBelow(above, bytes, both, events);
+            }
+            if (!events.isEmpty()) {
+                usualRows.add(Arrays.copyOfRange(bytes, 1, end));
+            }
             assertEquals(events.isEmpty() ? 1 : Lines.PLAIN.after(bytes, end, bytes.length), next);
             assertEquals(
                     outcome(() -> Lines.PLAIN.decode(bytes, 1, end, general)),
@@ -87,6 +94,19 @@ public final class BothWays {
                             ? outcome(() -> Lines.PLAIN.decode(bytes, 1, end, both))
                             : Optional.of(events.getFirst()),
                     () -> header + "\n" + new String(row, UTF_8));
+        }
+    }
+
+    /// The quick way guesses from the row above where cells end.
+    private static void assertSameBelow(byte[] above, byte[] padded, LineDecoder<Row> decoder, List<Row> alone) {
+        byte[] bytes = ByteBuffer.allocate(above.length + padded.length)
+                .put(above)
+                .put((byte) '\n')
+                .put(padded, 1, padded.length - 1)
+                .array();
+        List<Row> events = new ArrayList<>();
+        if (decoder.decodeUsual(bytes, 0, above.length + 2, events) > 0) {
+            assertEquals(alone, events.subList(1, events.size()), () -> new String(bytes, UTF_8));
         }
     }
 
