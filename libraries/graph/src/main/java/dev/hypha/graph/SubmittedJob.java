@@ -80,7 +80,8 @@ public final class SubmittedJob {
         return GraphMaster.waits(log(0).lines());
     }
 
-    /// The job's log: drivers, executions, lost workers, checkpoints that failed.
+    /// The job's log: drivers, executions, lost workers, checkpoints that failed. The master keeps the last 500 lines
+    /// in memory, so they are lost with it.
     ///
     /// @param from the number of the first line to return, 0 for all lines that are still kept
     /// @return the lines

@@ -266,7 +266,6 @@ class ProcessJobTest {
         await(job, status -> status.news().progress().superstep() > 4);
         job.pause();
         JobStatus paused = await(job, status -> status.news().progress().phase() == Phase.PAUSED);
-        Files.delete(slow);
         for (String worker : cluster.workers()) {
             cluster.faults().kill(worker);
         }
@@ -282,16 +281,15 @@ class ProcessJobTest {
         assertEquals(State.PAUSED, found.status().state());
         assertEquals("", found.status().news().driver(), "nobody drives it");
         found.resume();
-        await(
-                found,
-                status -> status.news().progress().phase() == Phase.SUPERSTEP
-                        || status.state().isEnd());
+        // Not by the log, which ends with its master if a busy machine lets that look dead.
+        JobStatus resumed = await(found, status -> status.news().progress().phase() == Phase.SUPERSTEP);
+        Files.delete(slow);
         long stored = paused.news().progress().checkpointed();
         assertEquals(paused.news().progress().superstep(), stored, "it was stored when it paused");
         assertEquals(150, found.join().supersteps());
         assertTrue(
-                found.log(0).lines().stream().anyMatch(line -> line.endsWith("begins after superstep " + stored)),
-                () -> "it goes on after superstep " + stored);
+                resumed.news().progress().superstep() >= stored,
+                () -> "it goes on after superstep " + stored + ": " + resumed);
         assertEquals(expected(spec), results(spec));
     }
 }
