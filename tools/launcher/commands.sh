@@ -228,8 +228,8 @@ Shows the load of a cluster's nodes and functions, repeatedly until Ctrl-C.
                              only warning.
       --trust=FILE         The certificates of the trusted authorities in PEM.
 
-Exit code 0: done; 1: the task does not exist, no node could be reached, or all
-nodes refused; 2: wrong usage; 3: with --strict, a node did not answer.
+Exit code 0: done; 1: what it names does not exist, no node could be reached,
+or all nodes refused; 2: wrong usage; 3: with --strict, a node did not answer.
 END_OF_TEXT
 }
 

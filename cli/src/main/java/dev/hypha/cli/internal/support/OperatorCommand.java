@@ -21,7 +21,7 @@ public abstract class OperatorCommand extends ClusterCommand {
 
     /// The exit codes, for the help texts of these commands.
     public static final String EXIT_CODES =
-            "Exit code 0: done; 1: the task does not exist, no node could be reached, or all nodes refused;"
+            "Exit code 0: done; 1: what it names does not exist, no node could be reached, or all nodes refused;"
                     + " 2: wrong usage; 3: with --strict, a node did not answer.";
 
     @Mixin
