@@ -24,9 +24,10 @@ class NoExecTest {
             """)
     void aNativeLibraryNamesTheCause(String library, String command, @TempDir Path folder) throws Exception {
         assumeTrue(Programs.attempt("unshare", "-m", "true").exit() == 0, "needs the right to mount");
-        String script =
-                "mkdir tmp; mount -t tmpfs -o noexec none tmp; export JDK_JAVA_OPTIONS=\"-XX:AOTMode=off -Djava.io.tmpdir=$PWD/tmp\";"
-                        + " hypha() { exec '" + Programs.HOME + "/bin/hypha' \"$@\"; }; " + command;
+        // On a disk, because queries avoid a temporary folder that is in memory.
+        String script = "mkdir tmp; mount --bind tmp tmp; mount -o remount,bind,noexec tmp;"
+                + " export JDK_JAVA_OPTIONS=\"-XX:AOTMode=off -Djava.io.tmpdir=$PWD/tmp\";"
+                + " hypha() { exec '" + Programs.HOME + "/bin/hypha' \"$@\"; }; " + command;
 
         try (ChildJvm hypha = ChildJvm.start(Programs.builder(List.of("unshare", "-m", "bash", "-ec", script))
                 .directory(folder.toFile()))) {
