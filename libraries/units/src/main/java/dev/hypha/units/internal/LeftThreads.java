@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,17 +19,23 @@ import java.util.stream.Stream;
 final class LeftThreads {
     private static final Pattern THREAD = Pattern.compile("#(\\d+) \"(.*)\" virtual.*");
 
+    /// These may start within the first call that needs them.
+    private static final Pattern NOT_OF_UNITS =
+            Pattern.compile("(hypha-|fory-|ForkJoinPool|VirtualThread|process reaper).*");
+
     private LeftThreads() {}
 
-    /// Returns their names. Threads of Hypha and of the JDK that have only inherited the loader lose it instead.
+    /// Returns their names. Threads of Hypha, Fory and the JDK that have only inherited the loader, or a child of it,
+    /// lose that instead.
     static List<String> of(ClassLoader classes) {
         String frame = classes.getName() + "/";
         Set<String> names = new TreeSet<>(virtualThreadsIn(frame));
         Thread.getAllStackTraces().forEach((thread, stack) -> {
-            boolean hasInherited = classes.equals(thread.getContextClassLoader());
+            boolean hasInherited = Stream.iterate(
+                            thread.getContextClassLoader(), Objects::nonNull, ClassLoader::getParent)
+                    .anyMatch(classes::equals);
             if (Stream.of(stack).anyMatch(each -> classes.getName().equals(each.getClassLoaderName()))
-                    || (hasInherited
-                            && !thread.getName().matches("(hypha-|ForkJoinPool|VirtualThread|process reaper).*"))) {
+                    || (hasInherited && !NOT_OF_UNITS.matcher(thread.getName()).matches())) {
                 names.add(thread.getName());
             } else if (hasInherited) {
                 thread.setContextClassLoader(LeftThreads.class.getClassLoader());

@@ -113,7 +113,9 @@ final class ObjectCache {
         if (folder == null) {
             Path parent = settings.path(S3Library.CACHE_FOLDER).orElseGet(LocalDisk::defaultFolder);
             folder = NodeFolder.create(Files.createDirectories(parent).toRealPath(), ObjectCopies.FOLDER);
-            Runtime.getRuntime().addShutdownHook(new Thread(folder::close));
+            Thread atExit = new Thread(folder::close);
+            atExit.setContextClassLoader(ObjectCache.class.getClassLoader()); // or it would keep the caller's unit
+            Runtime.getRuntime().addShutdownHook(atExit);
         }
         return folder.path();
     }
