@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A JVM starts in a fraction of the time with a cache of the classes that it will need (JEP 483, 515). A training run
+# A JVM starts in a fraction of the time with a cache of the classes that it will need (JEP 483). A training run
 # makes it; until then everything starts without it. The cache belongs to one JDK and to one build, which BUILD names
 # and whose class path is OWN_CLASS_PATH. More jars may follow that class path, but none may precede it.
 #
@@ -68,9 +68,10 @@ make_cache() {
     java=(nice -n 10 env -i "PATH=$PATH" "HOME=${HOME:-/}" "TMPDIR=${TMPDIR:-/tmp}"
         "LC_CTYPE=${LC_ALL:-${LC_CTYPE:-${LANG:-C}}}" "$JAVA_HOME/bin/java" "${BASIC_OPTIONS[@]}")
     # Adapters are machine code for this processor. JDK 25 would run them on any other, and crash (JDK-8388703).
+    # With profiles of the training, the JDK's methods would be compiled for that, also within the user's functions.
     jars="$("${java[@]}" -cp "$OWN_CLASS_PATH" dev.hypha.cli.internal.classpath.ClassJars "${state%/*}/jars")" &&
-        "${java[@]}" -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching "-XX:AOTCacheOutput=$cache" -cp "$jars" \
-            dev.hypha.cli.TrainingRun "${@:3}" &&
+        "${java[@]}" -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTRecordTraining \
+            "-XX:AOTCacheOutput=$cache" -cp "$jars" dev.hypha.cli.TrainingRun "${@:3}" &&
         [[ -s "$cache" && -e "$log" ]] && # a new build removes the log
         printf '%s\n' "$CACHE_KEY" "$cache" "$jars" >"$cache.new" &&
         mv "$cache.new" "$state" ||

@@ -36,11 +36,11 @@ optimize_later_if_small() {
     ! may_delay_compiler || JVM_OPTIONS+=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=100000)
 }
 
-# A run begins with loops that are hot only once, over manifests and elliptic curves. The profiles in the cache would
-# hand them to the second compiler at once, which on a small machine delays the workers' start.
+# A run begins with loops that are hot only once, over manifests and elliptic curves. On a small machine the second
+# compiler would delay the workers' start for them.
 optimize_run_later_if_small() {
     ! may_delay_compiler || JVM_OPTIONS+=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=400000
-        -XX:Tier4BackEdgeThreshold=400000 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining)
+        -XX:Tier4BackEdgeThreshold=400000)
 }
 
 may_delay_compiler() { (($(nproc 2>/dev/null || echo 99) <= 2)) && ! user_sets "Tier4|CompileThreshold|$OPTION_FILES"; }

@@ -112,6 +112,7 @@ class LauncherTest {
         assertTrue(started.matches("(?s).* -cp \\S+/jdk/release:.*/functions/\\*:.*"), "functions follow: " + started);
         assertEquals(1, trainings().size());
         assertTrue(trainings().getFirst().contains("-XX:-AOTAdapterCaching"), "the cache fits any processor");
+        assertTrue(trainings().getFirst().contains("-XX:-AOTRecordTraining"), "functions get their own profiles");
         assertFalse(Files.exists(folder.resolve("my hypha/cache")));
     }
 
