@@ -139,7 +139,11 @@ final class ComputingSearch {
         /// The calls that count towards the processors. A single sample can also hit a very quick call.
         List<Execution> toWatch() {
             List<Execution> all = new ArrayList<>(seenTwice);
-            seenOnce.stream().filter(each -> each.ticket != null).forEach(all::add);
+            for (Execution each : seenOnce) {
+                if (each.ticket != null) {
+                    all.add(each);
+                }
+            }
             return all;
         }
     }

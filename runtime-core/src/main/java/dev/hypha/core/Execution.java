@@ -209,6 +209,11 @@ abstract class Execution
     /// Reports a failure instead of a result.
     abstract void failed(Failure failure);
 
+    /// Whether reporting a result now would neither block nor run code that waits for it.
+    boolean canReportAtOnce() {
+        return false;
+    }
+
     /// Waits while too many outcomes are on their way to the caller.
     void awaitRoom() {}
 

@@ -2,7 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.core.internal.callee.PooledThread;
 import dev.hypha.core.internal.callee.ThreadPool;
-import dev.hypha.core.internal.code.Unit;
+import dev.hypha.core.internal.scheduling.FunctionProfile;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,20 +13,19 @@ import org.jspecify.annotations.Nullable;
 final class FunctionPools {
     private static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
-    private record Key(Unit unit, long function) {}
-
-    private final Map<Key, ThreadPool> pools = new ConcurrentHashMap<>();
+    /// A function has one profile in each unit.
+    private final Map<FunctionProfile, ThreadPool> pools = new ConcurrentHashMap<>();
 
     PooledThread borrow(Execution call) {
-        return pools.computeIfAbsent(new Key(call.unit, call.function().id()), key -> {
-                    key.unit().whenUninstalled(() -> close(key));
+        return pools.computeIfAbsent(call.profile(), function -> {
+                    call.unit.whenUninstalled(() -> close(function));
                     return new ThreadPool("hypha-pooled-" + call.function().name(), IDLE_MAX);
                 })
                 .borrow(call);
     }
 
-    private void close(Key key) {
-        @Nullable ThreadPool pool = pools.remove(key);
+    private void close(FunctionProfile function) {
+        @Nullable ThreadPool pool = pools.remove(function);
         if (pool != null) {
             pool.close();
         }

@@ -68,6 +68,11 @@ final class Invocation {
         return endWith(call, thrown);
     }
 
+    /// Whether the function has returned a value, and not thrown.
+    static boolean isResult(@Nullable Object returned) {
+        return !(returned instanceof Thrown);
+    }
+
     private static String endWith(Execution call, Throwable thrown) {
         // First, because a throwable's methods may block: until the call has ended, it can be abandoned.
         Failure failure = failureOf(call, thrown);

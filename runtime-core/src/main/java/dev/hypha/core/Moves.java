@@ -3,9 +3,9 @@ package dev.hypha.core;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.Rooms;
 import dev.hypha.placement.internal.Chooser;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes calls of this node back when another node has room for them, while they wait for a slot or for resources,
@@ -27,12 +27,12 @@ final class Moves {
     private final Destinations destinations;
 
     /// All links, as calls also wait on one that a renewal has replaced.
-    private final Supplier<Stream<CallerLink>> links;
+    private final Supplier<List<CallerLink>> links;
 
     private final Rooms here = new Rooms(true);
     private final AtomicBoolean looking = new AtomicBoolean();
 
-    Moves(NodeId node, Executions executions, Destinations destinations, Supplier<Stream<CallerLink>> links) {
+    Moves(NodeId node, Executions executions, Destinations destinations, Supplier<List<CallerLink>> links) {
         this.links = links;
         this.node = node;
         this.executions = executions;
@@ -55,7 +55,7 @@ final class Moves {
         boolean queue = executions.gate().queued() > 0;
         boolean full = queue || executions.reservations().queued() > 0;
         boolean room = !queue;
-        for (CallerLink link : links.get().toList()) {
+        for (CallerLink link : links.get()) {
             link.callee().rooms().turn(now);
             full |= link.callee().rooms().isAnyFull();
             room |= !link.isRetired() && !link.callee().rooms().isAllFull();
@@ -79,7 +79,7 @@ final class Moves {
     }
 
     private void look() {
-        for (CallerLink link : links.get().toList()) {
+        for (CallerLink link : links.get()) {
             if (link.callee().rooms().isAnyFull()) {
                 Patience patience = new Patience(FAILURES_MAX);
                 boolean unusedAll = link.outgoing()

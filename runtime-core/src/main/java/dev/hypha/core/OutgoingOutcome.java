@@ -1,7 +1,6 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
-import dev.hypha.core.internal.code.InlineValues;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.core.internal.inspection.CallRecorder;
@@ -38,8 +37,7 @@ final class OutgoingOutcome implements OutgoingFrame {
     @Nullable
     Failure setResult(@Nullable Object value) {
         CalleeSession session = call.session();
-        if (InlineValues.writesResult(call.function(), call.unit.valuesFor(session.agreed()))
-                && (isSurelyEncodable(value) || !isWatched())) {
+        if (call.writesResultInline() && (isSurelyEncodable(value) || !isWatched())) {
             result = value;
             return null;
         }

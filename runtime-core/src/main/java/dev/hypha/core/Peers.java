@@ -34,7 +34,7 @@ public final class Peers {
     Peers(NodeParts node) {
         this.node = node;
         this.destinations = new Destinations(node, this::current);
-        this.moves = new Moves(node.id(), node.executions(), destinations, this::links);
+        this.moves = new Moves(node.id(), node.executions(), destinations, this::linkList);
         this.witnesses = new Witnesses(destinations);
         this.undecided = new UndecidedCalls(node);
     }
@@ -66,7 +66,14 @@ public final class Peers {
 
     /// The connections to all nodes, those to removed nodes first.
     Stream<CallerLink> links() {
-        return Stream.concat(retired.stream(), peers.values().stream()).flatMap(peer -> peer.links().stream());
+        return linkList().stream();
+    }
+
+    private List<CallerLink> linkList() {
+        List<CallerLink> all = new ArrayList<>();
+        retired.forEach(each -> all.addAll(each.links()));
+        peers.forEach((_, each) -> all.addAll(each.links()));
+        return all;
     }
 
     /// The nodes that have answered at the added endpoints.

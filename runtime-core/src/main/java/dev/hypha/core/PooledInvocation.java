@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the function of a call on a [PooledThread]. A call that waits for its turn or for its caller holds none, so a
-/// virtual thread reports the outcome. The pooled one goes straight on to the next call of its batch.
+/// virtual thread reports the outcome if that could block. The pooled one goes straight on to the next call of its
+/// batch.
 final class PooledInvocation {
     private final Execution call;
     private final Runnable uncount;
@@ -53,13 +54,15 @@ final class PooledInvocation {
 
     private void invoke() {
         PooledThread thread = (PooledThread) Thread.currentThread();
+        boolean endsHere = false;
         try {
             if (call.begin(thread)) {
                 recording = CallRecorder.begin(call);
                 returned = Invocation.invokeObserved(call);
                 thread.release(call); // first, or the next call would make another thread
                 Sampling.makeRoom(call);
-                if (call.manyFollow) {
+                endsHere = call.manyFollow && Invocation.isResult(returned) && call.canReportAtOnce();
+                if (call.manyFollow && !endsHere) {
                     call.node.executions().processors().leave(call);
                 }
             }
@@ -68,7 +71,11 @@ final class PooledInvocation {
         } finally {
             thread.release(call);
             uncount.run();
-            ErrorGuard.untilMemory(ending);
+            if (endsHere) {
+                end();
+            } else {
+                ErrorGuard.untilMemory(ending);
+            }
         }
     }
 

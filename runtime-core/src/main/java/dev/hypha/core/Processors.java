@@ -83,7 +83,7 @@ final class Processors {
     }
 
     private void reportToCarriers() {
-        int now = closed ? 0 : queue.computing();
+        int now = closed ? 0 : queue.computingOnCarriers();
         if (now != computing) {
             int needed = Math.min(
                     now, CARRIERS_PER_PROCESSOR_MAX * count + stuck.abandoned().size());

@@ -7,6 +7,8 @@ import dev.hypha.TaskId;
 import dev.hypha.core.internal.callee.CallMemory;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
+import dev.hypha.core.internal.callee.PooledThread;
+import dev.hypha.core.internal.code.InlineValues;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
@@ -24,6 +26,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
+import dev.hypha.transport.internal.ManagedConnection;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -207,8 +210,21 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     }
 
     @Override
+    boolean canReportAtOnce() {
+        ManagedConnection.Flow flow = session.managed().flow();
+        return flow.queued() < flow.queuedMax() && familyOrNull() == null && key().isEmpty() && writesResultInline();
+    }
+
+    /// Whether the result is cheap enough to encode on the thread that writes.
+    boolean writesResultInline() {
+        return InlineValues.writesResult(function, unit.valuesFor(session.agreed()));
+    }
+
+    @Override
     void awaitRoom() {
-        session.managed().awaitRoom();
+        if (!(Thread.currentThread() instanceof PooledThread)) { // which has found room, and may have its next call
+            session.managed().awaitRoom();
+        }
     }
 
     @Override

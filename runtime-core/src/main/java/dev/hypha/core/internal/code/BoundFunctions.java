@@ -195,7 +195,9 @@ public final class BoundFunctions {
             this.permission = Permission.valueOf(declared.permission().name());
             this.needsSlot = declared.needsSlot();
             this.operation = RuntimeLibrary.isOperation(declared);
-            this.profile = new FunctionProfile(!needsSlot || FunctionNames.isInternal(descriptor.name()));
+            this.profile = new FunctionProfile(
+                    !needsSlot || FunctionNames.isInternal(descriptor.name()),
+                    descriptor.declaredOptions().hasPooledThreads());
             this.receiver = receiver;
             this.slowNanos = slowNanos;
             this.inline = descriptor.traits().nonBlocking()

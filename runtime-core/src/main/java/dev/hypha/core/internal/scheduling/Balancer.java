@@ -132,6 +132,9 @@ public final class Balancer<N, C> {
                 targets.add(new Target<>(each, (double) nodes.load(each) / nodes.processors(each)));
             }
         }
+        if (targets.isEmpty()) {
+            return List.of();
+        }
         targets.sort(Comparator.comparingDouble(Target::load));
         double share = (double) waiting.size() / Math.max(1, processors);
         List<Move<N, C>> moves = new ArrayList<>();

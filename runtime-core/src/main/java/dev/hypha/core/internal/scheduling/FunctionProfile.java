@@ -40,6 +40,7 @@ public final class FunctionProfile {
     long lastStart;
 
     private final boolean background;
+    private final boolean pooled;
     private final LongAdder calls = new LongAdder();
     private volatile boolean computes;
 
@@ -61,7 +62,9 @@ public final class FunctionProfile {
 
     /// @param background whether its calls never wait for a processor, as those of Hypha's libraries, which need each
     ///     other
-    public FunctionProfile(boolean background) {
+    /// @param pooled whether they run on platform threads
+    public FunctionProfile(boolean background, boolean pooled) {
+        this.pooled = pooled;
         this.background = background;
         this.limit = new ConcurrencyLimit(!background);
     }
@@ -173,6 +176,10 @@ public final class FunctionProfile {
 
     public boolean isBackground() {
         return background;
+    }
+
+    boolean isPooled() {
+        return pooled;
     }
 
     /// The usual work of a call; 0 before one has ended.

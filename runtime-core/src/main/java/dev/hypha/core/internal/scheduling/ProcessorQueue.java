@@ -12,7 +12,6 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Lets about as many calls compute on a node as it has processors, and as many of each function run as its
@@ -22,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// whether it still uses its processor. A call that started without asking gets its ticket by [#watch] when it is found
 /// to compute. Each ticket ends with [#leave]. After any of these, [#advance] starts the calls whose turn has come.
 ///
-/// Each method may be repeated after an `OutOfMemoryError`.
+/// Each method may be repeated after an `OutOfMemoryError`. Those of each tick use no streams, which would stay
+/// interpreted for the whole first batch.
 ///
 /// @param <C> the type that represents calls
 public final class ProcessorQueue<C> {
@@ -255,13 +255,28 @@ public final class ProcessorQueue<C> {
 
     /// Adjusts the limits of the functions whose calls run or wait. Called every tick.
     public void adjustLimits(long now) {
-        boolean someCompute = limited.stream().anyMatch(FunctionProfile::computes);
+        boolean someCompute = anyLimitedComputes();
         limited.removeIf(each -> !each.limit.tick(each, readings, someCompute, now));
+    }
+
+    private boolean anyLimitedComputes() {
+        for (FunctionProfile each : limited) {
+            if (each.computes()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The functions whose limits may have to grow.
     public Set<FunctionProfile> mayGrow() {
-        return limited.stream().filter(each -> each.limit.mayGrow()).collect(Collectors.toSet());
+        Set<FunctionProfile> functions = new HashSet<>();
+        for (FunctionProfile each : limited) {
+            if (each.limit.mayGrow()) {
+                functions.add(each);
+            }
+        }
+        return functions;
     }
 
     private void watchLimit(FunctionProfile function, long now) {
@@ -328,6 +343,11 @@ public final class ProcessorQueue<C> {
         return load.active();
     }
 
+    /// How many of these have virtual threads.
+    public int computingOnCarriers() {
+        return load.onCarriers();
+    }
+
     /// The calls that wait for a processor or for a consent.
     public List<C> waiting() {
         List<C> calls = new ArrayList<>();
@@ -338,12 +358,15 @@ public final class ProcessorQueue<C> {
 
     /// The calls that have held a processor for a while, and whose functions have not begun.
     public List<C> lateToBegin(long now) {
-        return watched.stream()
-                .filter(each -> each.state == Ticket.State.RUNNING
-                        && each.activity() == Activity.STARTS
-                        && now - each.granted >= BEGIN_NANOS)
-                .map(each -> each.call)
-                .toList();
+        List<C> calls = new ArrayList<>();
+        for (Ticket<C> each : watched) {
+            if (each.state == Ticket.State.RUNNING
+                    && each.activity() == Activity.STARTS
+                    && now - each.granted >= BEGIN_NANOS) {
+                calls.add(each.call);
+            }
+        }
+        return calls;
     }
 
     /// The abandoned calls that computed at the last sample.

@@ -23,6 +23,7 @@ final class RunningLoad {
     private int ofBackground;
     private int ofPulled;
     private int active;
+    private int onCarriers;
 
     RunningLoad(int processors) {
         this.capacity = processors * Ticket.PROCESSOR;
@@ -58,6 +59,7 @@ final class RunningLoad {
         }
 
         active += part.active ? sign : 0;
+        onCarriers += part.active && !ticket.function.isPooled() ? sign : 0;
     }
 
     /// How many more long calls of a weight fit.
@@ -88,5 +90,9 @@ final class RunningLoad {
     /// The number of calls that compute, or are about to.
     int active() {
         return active;
+    }
+
+    int onCarriers() {
+        return onCarriers;
     }
 }

@@ -50,7 +50,7 @@ class ProcessorQueueTest implements Effects<String> {
     }
 
     private FunctionProfile taking(long millis, long afterWait) {
-        FunctionProfile function = new FunctionProfile(false);
+        FunctionProfile function = new FunctionProfile(false, false);
         function.expectComputing();
         for (int i = 0; i < 3; i++) {
             function.ended(MILLISECONDS.toNanos(millis), MILLISECONDS.toNanos(afterWait), now, now);
@@ -124,7 +124,7 @@ class ProcessorQueueTest implements Effects<String> {
 
     @Test
     void shortCallsAndTheFirstOfAnUnknownFunctionPassLongOnes() {
-        FunctionProfile unknown = new FunctionProfile(false);
+        FunctionProfile unknown = new FunctionProfile(false, false);
         unknown.expectComputing();
         arrive("a", 5, render);
         arrive("b", 5, taking(2, 0));
@@ -158,7 +158,7 @@ class ProcessorQueueTest implements Effects<String> {
     }
 
     private boolean isLimitedAfterSamples(int callsPerSample, int begun) {
-        FunctionProfile function = new FunctionProfile(false);
+        FunctionProfile function = new FunctionProfile(false, false);
         for (int sample = 0; sample < 100; sample++) {
             for (int i = 0; i < callsPerSample; i++) {
                 function.countCall();
@@ -212,7 +212,7 @@ class ProcessorQueueTest implements Effects<String> {
 
     @Test
     void librariesAndAbandonedCallsCountButLeaveOneProcessor() {
-        Ticket<String> worker = ticket("graph", new FunctionProfile(true), 0, 0);
+        Ticket<String> worker = ticket("graph", new FunctionProfile(true, false), 0, 0);
         worker.began(now, false);
         queue.watch(worker, now);
         pass(40);
@@ -244,5 +244,16 @@ class ProcessorQueueTest implements Effects<String> {
         reported.clear();
         pass(200);
         assertEquals(List.of("a4"), reported);
+    }
+
+    @Test
+    void callsOnPooledThreadsNeedNoCarriers() {
+        FunctionProfile pooled = new FunctionProfile(false, true);
+        pooled.expectComputing();
+        arrive("a", 1, pooled);
+        arrive("b", 1, render);
+
+        assertEquals(2, queue.computing());
+        assertEquals(1, queue.computingOnCarriers());
     }
 }

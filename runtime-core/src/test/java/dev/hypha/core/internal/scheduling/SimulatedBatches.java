@@ -187,7 +187,7 @@ final class SimulatedBatches {
         final int index;
         final int processors;
         final double speed;
-        final FunctionProfile function = new FunctionProfile(false);
+        final FunctionProfile function = new FunctionProfile(false, false);
         final ProcessorQueue<Call> queue;
         final List<Call> running = new ArrayList<>();
         long computedUntil;

@@ -33,7 +33,7 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
 
     /// A function, and what its calls have met.
     static final class Function {
-        final FunctionProfile profile = new FunctionProfile(false);
+        final FunctionProfile profile = new FunctionProfile(false, false);
         int running;
         int mostAtOnce;
         int longestDelay;
