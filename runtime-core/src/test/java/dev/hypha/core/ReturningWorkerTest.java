@@ -1,11 +1,13 @@
 package dev.hypha.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeInfo;
+import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.testkit.internal.Await;
@@ -76,8 +78,11 @@ class ReturningWorkerTest {
         client.peers().remove(ENDPOINT); // as membership does with a node that has left
         worker.close();
         JoinHandle<Integer> after = client.spawn(TestFunctionsCalls.add(3, 4));
-        assertTrue(client.spawn(TestFunctionsCalls.add(5, 6).on(Placement.selecting("gpu")))
-                .isDone());
+        // If this one waited too, the others would reach their placement timeout first.
+        assertInstanceOf(
+                Outcome.Failed.class,
+                client.spawn(TestFunctionsCalls.add(5, 6).on(Placement.selecting("gpu")))
+                        .outcome());
 
         startWorker();
 
