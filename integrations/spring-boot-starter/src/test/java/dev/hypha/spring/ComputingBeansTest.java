@@ -2,8 +2,10 @@ package dev.hypha.spring;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.CallFailedException;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
@@ -12,14 +14,18 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.annotations.Threads;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.testkit.internal.Await;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -47,6 +53,16 @@ class ComputingBeansTest {
         @DistributedFunction
         int twice(int number) {
             return 2 * number;
+        }
+
+        @DistributedFunction(timeLimit = "100ms")
+        void hangs() throws InterruptedException {
+            Thread.sleep(Duration.ofHours(1));
+        }
+
+        @DistributedFunction
+        long leavesProgram() throws IOException {
+            return TaskContext.current().start(new ProcessBuilder("cat")).pid();
         }
 
         @DistributedFunction(threads = Threads.POOLED, timeLimit = "1h")
@@ -116,6 +132,23 @@ class ComputingBeansTest {
                             .join());
                 }
             }
+        });
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no cat")
+    @Tag("process")
+    void theCallsOfBeansEndAtTheirTimeLimitAndWithTheirPrograms() {
+        application.run(context -> {
+            ClusterRuntime node = Apps.node(context);
+            assertHas(
+                    assertThrows(CallFailedException.class, node.spawn(ComputingBeansTest_SpinnerCalls.hangs())::join)
+                            .getMessage(),
+                    "exceeded its time limit");
+
+            long program =
+                    node.spawn(ComputingBeansTest_SpinnerCalls.leavesProgram()).join();
+            Await.until(() -> ProcessHandle.of(program).isEmpty());
         });
     }
 
