@@ -11,15 +11,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The time limit of a running [Execution]. When it is over, this notes where the function is, and stops the call.
+///
+/// A node may start a whole first batch before it learns that the calls compute. They then queue for the processors
+/// within
+/// their function, which counts no more than any other queue.
 final class AttemptLimit {
     private final Execution call;
     private final TimeLimit limit;
+    private final long crowdedBefore;
     private @Nullable Failure exceeded;
     private boolean returned;
+    private @Nullable Future<?> timer;
 
     private AttemptLimit(Execution call, Duration time) {
         this.call = call;
         this.limit = TimeLimit.of(time);
+        this.crowdedBefore = call.profile().crowdedNanos();
     }
 
     /// Starts the time of a call that has a limit, just before its function.
@@ -30,16 +37,26 @@ final class AttemptLimit {
         }
         AttemptLimit started = new AttemptLimit(call, time.get());
         call.family().limit = started;
-        Future<?> timer = call.node.timers().afterNanos(started.limit.remainingNanos(), started::expire);
-        if (!call.family().atEnd(() -> started.end(timer))) {
-            started.end(timer);
+        started.setTimer(started.limit);
+        if (!call.family().atEnd(started::end)) {
+            started.end();
         }
+    }
+
+    private synchronized void setTimer(TimeLimit until) {
+        if (!returned) {
+            timer = call.node.timers().afterNanos(until.remainingNanos(), this::expire);
+        }
+    }
+
+    private TimeLimit extended() {
+        return exceeded() != null ? limit : limit.extendedBy(call.profile().crowdedNanos() - crowdedBefore);
     }
 
     /// The time until the deadline or the time limit of a call, whichever comes first.
     static Optional<Duration> remaining(Execution call) {
         @Nullable AttemptLimit own = of(call);
-        TimeLimit first = TimeLimit.until(call.deadlineNanos()).orSooner(own != null ? own.limit : TimeLimit.NONE);
+        TimeLimit first = TimeLimit.until(call.deadlineNanos()).orSooner(own != null ? own.extended() : TimeLimit.NONE);
         return first.isNone() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.max(0, first.remainingNanos())));
     }
 
@@ -70,12 +87,19 @@ final class AttemptLimit {
         return exceeded;
     }
 
-    private synchronized void end(Future<?> timer) {
+    private synchronized void end() {
         returned = true;
-        timer.cancel(false);
+        if (timer != null) {
+            timer.cancel(false);
+        }
     }
 
     private void expire() {
+        TimeLimit until = extended();
+        if (!until.isOver()) {
+            setTimer(until);
+            return;
+        }
         Thread own = Objects.requireNonNull(call.thread());
         @Nullable Supplier<Optional<Thread>> worker = call.family().worker;
         Thread working = worker == null ? own : worker.get().orElse(own);

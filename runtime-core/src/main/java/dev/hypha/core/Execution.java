@@ -49,8 +49,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A call that runs or waits on this node, and the context that its function sees. It enters by the [Admission], runs
-/// in
-/// an [Invocation], may be asked to stop by [Stops], and leaves by the [Endings]. [CalleeState] has its states.
+/// in an [Invocation], may be asked to stop by [Stops], and leaves by the [Endings]. [CalleeState] has its states.
 ///
 /// A [LocalExecution] and a [RemoteExecution] differ in how they reach their caller.
 abstract class Execution
@@ -64,6 +63,8 @@ abstract class Execution
                 CallRecorder.Recorded,
                 Runnable {
     private static final VarHandle IN_FUNCTION = Fields.handle(MethodHandles.lookup(), "inFunction", boolean.class);
+
+    private static final VarHandle QUICK_IN = Fields.handle(MethodHandles.lookup(), "quickIn", ConcurrencyLimit.class);
 
     /// Threads of functions inherit nothing from the caller's thread, just as on another node.
     private static final ThreadFactory THREADS =
@@ -94,6 +95,9 @@ abstract class Execution
 
     /// Its place within the limit of its function. Null for quick functions.
     volatile ConcurrencyLimit.@Nullable Turn turn;
+
+    /// The limit that counts it as a quick call, without a turn.
+    private volatile @Nullable ConcurrencyLimit quickIn;
 
     /// Written without a fence, which every call would pay for.
     private volatile boolean inFunction;
@@ -272,6 +276,18 @@ abstract class Execution
 
     final void inFunction(boolean now) {
         IN_FUNCTION.setRelease(this, now);
+    }
+
+    final void countAsQuick(ConcurrencyLimit limit) {
+        QUICK_IN.setRelease(this, limit);
+        limit.beginQuickCall();
+    }
+
+    /// Any thread of the call may be the first to wait for a child.
+    final void uncountAsQuick() {
+        if (quickIn != null && QUICK_IN.getAndSet(this, null) instanceof ConcurrencyLimit limit) {
+            limit.endQuickCall();
+        }
     }
 
     final void cancel() {

@@ -31,6 +31,11 @@ final class FunctionPools {
         }
     }
 
+    /// Frees what the threads keep, as fewer calls alone would not.
+    void heapWasFull() {
+        pools.values().forEach(ThreadPool::retireAll);
+    }
+
     void close() {
         pools.keySet().forEach(this::close);
     }

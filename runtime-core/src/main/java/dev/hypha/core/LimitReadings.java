@@ -2,12 +2,21 @@ package dev.hypha.core;
 
 import dev.hypha.core.internal.bridge.Heap;
 import dev.hypha.core.internal.callee.ChildPrograms;
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.core.internal.scheduling.ProgramLoad;
+import dev.hypha.core.internal.scheduling.ProgramOwners;
 import dev.hypha.core.internal.scheduling.Readings;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The [Readings] of a node. Those that take time are made between two adjustments, outside the lock of the
@@ -20,18 +29,30 @@ final class LimitReadings implements Readings {
     /// The number of calls of each function whose stacks are read.
     private static final int STACKS = 4;
 
+    /// So a short lull between two programs seldom raises a limit.
+    private static final long FULL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private record Verdict(Programs programs, long madeNanos) {
+        boolean holds(long now) {
+            return (programs == Programs.USE_ALL_PROCESSORS || programs == Programs.USE_ALL_MEMORY)
+                    && now - madeNanos < FULL_PAUSE_NANOS;
+        }
+    }
+
     private final NodeParts node;
-    private final ChildPrograms children;
+    private final int processors;
+    private final ChildPrograms children = new ChildPrograms();
+    private final ProgramOwners<Execution> owners = new ProgramOwners<>();
 
     /// When a call of each function was last seen to wait for a program.
     private final Map<FunctionProfile, Long> withPrograms = new HashMap<>();
 
-    private Programs programs = Programs.NONE;
+    private final Map<FunctionProfile, Verdict> verdicts = new HashMap<>();
     private long lastNanos = System.nanoTime() - PERIOD_NANOS;
 
     LimitReadings(NodeParts node, int processors) {
         this.node = node;
-        this.children = new ChildPrograms(processors);
+        this.processors = processors;
     }
 
     @Override
@@ -46,31 +67,91 @@ final class LimitReadings implements Readings {
 
     @Override
     public Programs programsOf(FunctionProfile function) {
-        return withPrograms.containsKey(function) ? programs : Programs.NONE;
+        @Nullable Verdict verdict = verdicts.get(function);
+        return verdict == null ? Programs.NONE : verdict.programs;
     }
 
-    /// Finds out which of some functions wait for programs, unless that was just done.
+    /// Finds out which of some functions wait for programs, and whether more fit, unless that was just done.
     void refresh(Set<FunctionProfile> functions) {
         long now = System.nanoTime();
-        withPrograms.values().removeIf(seen -> now - seen > REMEMBERED_NANOS);
+        if (withPrograms.values().removeIf(seen -> now - seen > REMEMBERED_NANOS)) {
+            verdicts.keySet().retainAll(withPrograms.keySet());
+        }
+        if (functions.isEmpty() || withPrograms.isEmpty()) {
+            owners.clear();
+        }
         if (functions.isEmpty() || now - lastNanos < PERIOD_NANOS) {
             return;
         }
-        Map<FunctionProfile, Integer> stacks = new HashMap<>();
+        List<FunctionProfile> due =
+                functions.stream().filter(each -> needsVerdict(each, now)).toList();
+        if (!due.isEmpty()) {
+            findPrograms(due.stream().anyMatch(withPrograms::containsKey) ? _ -> true : due::contains, now);
+            judge(due.stream().filter(withPrograms::containsKey).toList());
+        }
+        lastNanos = System.nanoTime();
+    }
 
-        node.executions().forEachAdmitted(call -> {
-            @Nullable Thread thread = call.thread();
-            if (call.turn != null
-                    && call.isInFunction()
-                    && functions.contains(call.profile())
-                    && thread != null
-                    && stacks.merge(call.profile(), 1, Integer::sum) <= STACKS
-                    && JvmReadings.OF_THIS_JVM.waitsForProgram(thread)) {
+    private boolean needsVerdict(FunctionProfile function, long now) {
+        @Nullable Verdict last = verdicts.get(function);
+        return last == null || !last.holds(now);
+    }
+
+    private void findPrograms(Predicate<FunctionProfile> functions, long now) {
+        Map<FunctionProfile, Integer> stacks = new HashMap<>();
+        for (Execution call : running(functions)) {
+            if (stacks.merge(call.profile(), 1, Integer::sum) <= STACKS && waitsForProgram(call)) {
                 withPrograms.put(call.profile(), now);
             }
-        });
+        }
+    }
 
-        programs = withPrograms.isEmpty() ? Programs.NONE : children.read();
-        lastNanos = System.nanoTime();
+    private void judge(List<FunctionProfile> functions) {
+        if (functions.isEmpty()) {
+            return;
+        }
+        // First, because later calls have no program in the reading.
+        List<Execution> calls = newestFirst(running(withPrograms::containsKey));
+        ProgramLoad load = children.read();
+        owners.update(
+                load.programs().stream().map(ProgramLoad.Program::child).collect(Collectors.toCollection(TreeSet::new)),
+                calls,
+                LimitReadings::waitsForProgram);
+        for (FunctionProfile function : functions) {
+            LongPredicate mayBeOwn = child -> owners.of(child)
+                    .map(call -> call.profile().equals(function))
+                    .orElse(true);
+            verdicts.put(function, new Verdict(load.judge(mayBeOwn, processors), System.nanoTime()));
+        }
+    }
+
+    private List<Execution> running(Predicate<FunctionProfile> functions) {
+        List<Execution> calls = new ArrayList<>();
+        node.executions().forEachAdmitted(call -> {
+            if (call.turn != null && call.isInFunction() && functions.test(call.profile())) {
+                calls.add(call);
+            }
+        });
+        return calls;
+    }
+
+    private static List<Execution> newestFirst(List<Execution> calls) {
+        Map<Execution, Long> began = new HashMap<>();
+        for (Execution each : calls) {
+            ConcurrencyLimit.@Nullable Turn turn = each.turn;
+            if (turn != null) {
+                began.put(each, turn.beganNanos());
+            }
+        }
+        return began.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .toList()
+                .reversed();
+    }
+
+    private static boolean waitsForProgram(Execution call) {
+        @Nullable Thread thread = call.thread();
+        return thread != null && JvmReadings.OF_THIS_JVM.waitsForProgram(thread);
     }
 }

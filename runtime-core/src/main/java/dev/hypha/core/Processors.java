@@ -161,16 +161,16 @@ final class Processors {
         slowStart = enabled;
     }
 
-    /// Moves the turn from the ticket to the call. If that was all it had asked for, it runs without the ticket.
+    /// Moves the turn from the ticket to the call. If it needs no processor, it runs without the ticket.
     private void takeTurn(Execution call, FunctionProfile function) {
         @Nullable Ticket<Execution> ticket = call.ticket;
         ConcurrencyLimit.@Nullable Turn turn = ticket == null ? null : ticket.takeTurn();
         if (turn != null) {
             call.turn = turn;
-            if (!function.computes() && call.declaredProcessors() == 0) {
-                function.countCall();
-                leave(call);
-            }
+        }
+        if (!function.computes() && call.declaredProcessors() == 0) {
+            function.countCall();
+            leave(call);
         }
     }
 
@@ -336,6 +336,9 @@ final class Processors {
 
     /// Lowers the number of calls that run at once, because one has found the heap full.
     void heapWasFull(Execution failed) {
+        if (!failed.sawFullHeap) {
+            ErrorGuard.untilMemory(node.pools()::heapWasFull);
+        }
         change(now -> heap.halve(failed, queue, now));
     }
 

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.core.internal.callee.PooledThread;
 import dev.hypha.core.internal.scheduling.Activity;
 import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
+import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Ticket;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,6 +25,11 @@ final class Sampling {
         ConcurrencyLimit.@Nullable Turn turn = call.turn;
         if (turn != null) {
             turn.begin(System.nanoTime());
+        } else if (!call.ungated) {
+            FunctionProfile function = call.profile();
+            if (!function.isBackground() && !function.limit().applies()) {
+                call.countAsQuick(function.limit());
+            }
         }
         call.inFunction(true);
     }
@@ -45,6 +51,7 @@ final class Sampling {
 
     /// Called when the function has ended, or waits for other calls. From then on it does not count for its limit.
     static void endsOwnWork(Execution call) {
+        call.uncountAsQuick();
         if (call.turn != null) {
             call.node.executions().processors().endTurn(call);
         } else if (!call.ungated

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 public final class PooledThread extends Thread {
     private static final ErrorGuard GUARD = new ErrorGuard("a pooled thread");
 
+    /// How often its pool had retired all threads before it.
+    final int generation;
+
     private final ThreadPool pool;
     private final Duration idleMax;
 
@@ -21,9 +24,10 @@ public final class PooledThread extends Thread {
     private volatile @Nullable Runnable job;
     private volatile boolean retired;
 
-    PooledThread(ThreadPool pool, String name, Duration idleMax) {
+    PooledThread(ThreadPool pool, String name, Duration idleMax, int generation) {
         super(null, null, name, 0, false);
         this.pool = pool;
+        this.generation = generation;
         this.idleMax = idleMax;
         setDaemon(true);
     }

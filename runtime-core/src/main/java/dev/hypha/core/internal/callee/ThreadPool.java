@@ -14,6 +14,7 @@ public final class ThreadPool {
     private final Deque<PooledThread> idle = new ArrayDeque<>();
 
     private boolean closed;
+    private volatile int generation;
 
     public ThreadPool(String name, Duration idleMax) {
         this.name = name;
@@ -24,7 +25,7 @@ public final class ThreadPool {
     public PooledThread borrow(Object call) {
         @Nullable PooledThread thread = takeIdle();
         if (thread == null) {
-            thread = new PooledThread(this, name, idleMax);
+            thread = new PooledThread(this, name, idleMax, generation);
             thread.start();
         }
         thread.reserveFor(call);
@@ -36,7 +37,7 @@ public final class ThreadPool {
     }
 
     synchronized void giveBack(PooledThread thread) {
-        if (closed) {
+        if (closed || thread.generation != generation) {
             thread.retire();
         } else {
             idle.addLast(thread);
@@ -49,9 +50,15 @@ public final class ThreadPool {
         }
     }
 
-    /// Ends the idle threads now, and the others after their calls.
+    /// As [#retireAll], and later threads end after one call.
     public synchronized void close() {
         closed = true;
+        retireAll();
+    }
+
+    /// Ends the idle threads now, and the others after their calls, which frees their `ThreadLocal` values.
+    public synchronized void retireAll() {
+        generation++;
         idle.forEach(PooledThread::retire);
         idle.clear();
     }

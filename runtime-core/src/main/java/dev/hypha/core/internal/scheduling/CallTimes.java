@@ -29,14 +29,23 @@ final class CallTimes {
 
     private static final double TRIAL_TIME = 0.8;
 
+    /// How many calls may run for each that was served in the usual time. Above [#SLOW_FACTOR], so that a trial
+    /// decides.
+    private static final int SUPPORT_FACTOR = 6;
+
+    /// Longer calls would take too long to grow round by round.
+    private static final long ROUND_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     // The calls that have ended since the last verdict.
     private int calls;
     private double sum;
     private double squares;
     private double beside;
+    private double support;
 
     private double usual = Double.POSITIVE_INFINITY;
     private double last;
+    private int supported;
     private long longest;
     private long recent;
     private boolean hasQueued;
@@ -53,6 +62,12 @@ final class CallTimes {
         squares += (double) nanos * nanos;
         beside += running;
         longest = Math.max(longest, nanos);
+        double served =
+                running * Math.min(1, Math.max(usual, (double) SLOW_MIN_NANOS / SLOW_FACTOR) / Math.max(1, nanos));
+        support += SUPPORT_FACTOR * served;
+        if (!hasQueued) {
+            supported = Math.max(supported, (int) (SUPPORT_FACTOR * served));
+        }
         recent += recent == 0 ? nanos : (nanos - recent) / 2;
     }
 
@@ -64,8 +79,11 @@ final class CallTimes {
         last = sum / calls;
         double doubt = 2 * Math.sqrt(Math.max(0, squares / calls - last * last) / calls);
         double running = beside / calls;
+        if (hasQueued) { // the highest would creep up with each call that jumps the queue
+            supported = (int) (support / calls);
+        }
         calls = 0;
-        sum = squares = beside = 0;
+        sum = squares = beside = support = 0;
         usual = Math.min(usual, last + doubt);
         isFlat = !hasQueued && last + 2 * doubt < FLAT_FACTOR * usual;
         if (last - doubt < Math.max(SLOW_FACTOR * usual, (double) SLOW_MIN_NANOS)) {
@@ -90,6 +108,22 @@ final class CallTimes {
         usual = last;
         hasQueued = false;
         trialCalls = 0;
+    }
+
+    /// The limit that the ended calls support. A call shows its wait only when it ends, so a limit that grew with the
+    /// clock
+    /// would be far too high by then. This one stays at a multiple of the connections, however many calls queue for
+    /// them.
+    int supported() {
+        return supported;
+    }
+
+    /// Whether calls will end soon, and so may raise [#supported].
+    ///
+    /// @param silence the time since the last end, or since the batch began
+    boolean expectsEnds(long silence) {
+        double round = Math.min(usual, (double) recent);
+        return longest > 0 && (hasQueued || round <= ROUND_MAX_NANOS) && silence <= 2 * round + SLOW_MIN_NANOS;
     }
 
     /// The limit that the present trial needs.

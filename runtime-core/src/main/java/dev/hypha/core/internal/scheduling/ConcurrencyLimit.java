@@ -16,30 +16,19 @@ import org.jspecify.annotations.Nullable;
 /// | more of their programs are runnable than there are processors | shrinks by one |
 /// | it is not needed, or the function's calls or their programs use all processors | stays |
 /// | the heap would not hold more calls ([HeapShare]), or the machine more programs | stays |
+/// | calls end, but too few yet to show that more would not queue ([CallTimes#supported]) | stays |
 /// | no call has ended in the half second since they piled up, and all only wait | grows fourfold |
 /// | all only wait, and more of them have taken no longer | doubles; grows fourfold if they take under 100 ms |
 /// | otherwise | grows by a quarter |
 ///
 /// A full heap halves it. It also grows, ever more rarely, while no call ends, because they may wait for each other.
-/// It does not apply to a function whose calls are quick.
+/// It does not apply to a function whose calls are [quick][QuickCalls].
 public final class ConcurrencyLimit {
-    private enum Reason {
-        GROWS,
-        PROCESSORS,
-        PROGRAMS,
-        PROGRAM_MEMORY,
-        HEAP,
-        FULL_HEAP,
-        QUEUES_ELSEWHERE
-    }
 
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
     /// Calls that download something show only after this time what they need.
     private static final long CAUTION_NANOS = MILLISECONDS.toNanos(500);
-
-    private static final long QUICK_NANOS = MILLISECONDS.toNanos(5);
-    private static final int QUICK_ROW = 16;
 
     /// Calls that arrive with this gap, and find at most so many waiting, are no batch.
     private static final long STEADY_NANOS = MILLISECONDS.toNanos(2);
@@ -52,15 +41,14 @@ public final class ConcurrencyLimit {
     private static final long SINGLE_NANOS = MILLISECONDS.toNanos(10);
     private static final int EXTRA_MAX = 8;
 
-    /// A call with less time than this never waits for the limit.
-    private static final long URGENT_NANOS = SECONDS.toNanos(2);
-
     private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
     private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
     private static final int PATIENCE_DOUBLINGS_MAX = 6;
     private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
 
-    private HeapShare heap = new HeapShare();
+    private final boolean pooled;
+    private final QuickCalls quick = new QuickCalls();
+    private HeapShare heap;
     private CallTimes times = new CallTimes();
 
     private volatile boolean applies;
@@ -69,7 +57,7 @@ public final class ConcurrencyLimit {
     private int calls;
     private int callsBeforeTrial;
 
-    private Reason reason = Reason.GROWS;
+    private LimitReason reason = LimitReason.GROWS;
 
     private boolean hasPrograms;
     private volatile boolean hadFullHeap;
@@ -78,7 +66,7 @@ public final class ConcurrencyLimit {
     private int running;
     private int begun;
     private int extra;
-    private int quickRow;
+
     private boolean hasEnds;
     private int stalls;
 
@@ -88,6 +76,7 @@ public final class ConcurrencyLimit {
     private boolean hadProcessor;
     private boolean computed;
 
+    private long ticked;
     private long adjusted;
     private long raised;
     private long reached;
@@ -96,9 +85,13 @@ public final class ConcurrencyLimit {
     private long stepped;
     private long arrived;
     private long progressed;
+    private long lastEnd;
 
-    ConcurrencyLimit(boolean applies) {
+    /// @param pooled whether the calls run on pooled threads
+    ConcurrencyLimit(boolean applies, boolean pooled) {
         this.applies = applies;
+        this.pooled = pooled;
+        this.heap = new HeapShare(pooled);
     }
 
     /// Whether calls need a [Turn].
@@ -109,7 +102,27 @@ public final class ConcurrencyLimit {
     /// Lets the limit apply again, because a call was not quick.
     public synchronized void applyAgain() {
         applies = true;
-        quickRow = 0;
+        quick.wasSlow();
+    }
+
+    /// Counts a call that begins while the limit does not apply, until [#endQuickCall].
+    public void beginQuickCall() {
+        if (quick.begin()) {
+            applyToPile();
+        }
+    }
+
+    public void endQuickCall() {
+        quick.end();
+    }
+
+    private synchronized void applyToPile() {
+        if (!applies) {
+            applies = true;
+            quick.piledUp();
+            times = new CallTimes();
+            hasEnds = false;
+        }
     }
 
     // ---- calls
@@ -117,14 +130,15 @@ public final class ConcurrencyLimit {
     /// The place of one call within the limit.
     public final class Turn {
         private final boolean isExtra;
-        private final int beside;
+        private int beside;
         private boolean hasBegun;
         private boolean isOver;
         private long began;
 
         private Turn(boolean isExtra) {
             this.isExtra = isExtra;
-            this.beside = isExtra ? ++extra : ++running;
+            running += isExtra ? 0 : 1;
+            extra += isExtra ? 1 : 0;
         }
 
         /// Records that the function begins.
@@ -133,8 +147,15 @@ public final class ConcurrencyLimit {
                 if (!isOver && !hasBegun && !isExtra) {
                     hasBegun = true;
                     began = now;
-                    peak = Math.max(peak, ++begun);
+                    beside = ++begun;
+                    peak = Math.max(peak, begun);
                 }
+            }
+        }
+
+        public long beganNanos() {
+            synchronized (ConcurrencyLimit.this) {
+                return began;
             }
         }
 
@@ -159,8 +180,11 @@ public final class ConcurrencyLimit {
         hasEnds = true;
         stalls = 0;
         progressed = now;
-        quickRow = nanos < QUICK_NANOS ? quickRow + 1 : 0;
-        if (quickRow >= QUICK_ROW && begun <= processors && !hadFullHeap) {
+        lastEnd = now;
+        if (times.hasQueued()) { // so that the next batch does not begin with the overshoot of this one
+            calls = Math.min(calls, Math.max(times.supported(), Math.max(processors, 2 * (running + 1))));
+        }
+        if (quick.areQuick(nanos, begun, processors) && !hadFullHeap) {
             applies = false;
         }
     }
@@ -209,15 +233,16 @@ public final class ConcurrencyLimit {
 
     private boolean isSteady(long now) {
         boolean isKnown = times.longest() > 0 || now - piledUp >= CAUTION_NANOS;
-        return reason == Reason.GROWS && !hasPrograms && now - stepped >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
+        return reason == LimitReason.GROWS
+                && !hasPrograms
+                && now - stepped >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
     }
 
-    /// Whether a longer wait could make the call miss its deadline.
+    /// That calls queue elsewhere must show in this batch, because they may ask another service than the last one.
     private boolean isUrgent(Ticket<?> ticket, long now) {
-        long time = ticket.time;
-        boolean hasReason = times.hasQueued() || hasPrograms || heap.isTheirs();
-        long spare = !hasReason || times.longest() == 0 ? time / 20 : Math.min(time / 3, time - 3 * times.longest());
-        return time != 0 && (time <= URGENT_NANOS || now - ticket.arrived >= spare);
+
+        boolean hasReason = (times.hasQueued() && hasEnds) || hasPrograms || heap.isTheirs();
+        return ticket.isUrgent(hasReason ? times.longest() : 0, now);
     }
 
     /// How many more calls may start.
@@ -247,26 +272,26 @@ public final class ConcurrencyLimit {
             forget(now);
         }
         renew(usedHeap, now);
-        adjusted = raised = arrived = stepped = progressed = now;
+        ticked = adjusted = raised = arrived = stepped = progressed = now;
         isWatched = true;
     }
 
     private void forget(long now) {
         calls = Math.max(processors, 2 * running);
         times = new CallTimes();
-        reason = Reason.GROWS;
-        heap = new HeapShare();
+        reason = LimitReason.GROWS;
+        heap = new HeapShare(pooled);
         gotError = hadFullHeap = false;
         reached = now;
     }
 
     /// The garbage of an earlier batch of large calls must not count as the application's.
     private void renew(long usedHeap, long now) {
-        if (!heap.isTheirs() && reason != Reason.HEAP) {
-            heap.begin(usedHeap);
+        if (reason != LimitReason.HEAP) {
+            heap.renew(usedHeap);
         }
         hasEnds = false;
-        renewed = piledUp = now;
+        renewed = piledUp = lastEnd = now;
     }
 
     /// Adjusts the limit if that is due.
@@ -274,6 +299,8 @@ public final class ConcurrencyLimit {
     /// @param othersCompute whether calls of other functions have computed, and so may be what fills the heap
     /// @return false if no call runs or waits, so that it needs no further ticks
     synchronized boolean tick(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
+        function.countCrowding(now - ticked, processors);
+        ticked = now;
         computed |= function.load > 0;
         hadProcessor |= function.load < processors * Ticket.PROCESSOR;
         if (now - adjusted < PERIOD_NANOS) {
@@ -286,6 +313,7 @@ public final class ConcurrencyLimit {
         if (applies) {
             adjust(function, readings, othersCompute, now);
         }
+
         adjusted = now;
         peak = begun;
         hadArrivals = hadProcessor = computed = false;
@@ -303,8 +331,8 @@ public final class ConcurrencyLimit {
         } else if (now - renewed >= PATIENCE_NANOS || now - Math.max(arrived, reached) >= CAUTION_NANOS) {
             renew(bytes.used(), now);
         }
-        if (othersCompute && !function.computes() && !heap.isTheirs()) {
-            heap.begin(bytes.used());
+        if (othersCompute && !function.computes()) {
+            heap.renew(bytes.used());
         }
         heap.read(bytes, peak);
         calls = Math.max(1, calls - heap.judge(peak, now));
@@ -324,7 +352,7 @@ public final class ConcurrencyLimit {
             progressed = now;
         } else if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.recent()) {
             stalls = Math.min(stalls + 1, PATIENCE_DOUBLINGS_MAX);
-            boolean isOfHeap = reason == Reason.HEAP || reason == Reason.FULL_HEAP;
+            boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
             raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
         }
     }
@@ -335,7 +363,7 @@ public final class ConcurrencyLimit {
     }
 
     synchronized boolean mayGrow() {
-        return applies && (hadProcessor || reason != Reason.PROCESSORS) && isNeeded();
+        return applies && (hadProcessor || reason != LimitReason.PROCESSORS) && isNeeded();
     }
 
     /// @return whether the calls queue elsewhere, so that the limit must not grow
@@ -355,38 +383,43 @@ public final class ConcurrencyLimit {
         if (isReached) {
             calls = Math.min(
                     calls, Math.max(Math.max(processors, times.trialLimit()), calls - Math.ceilDiv(calls, 10)));
-            reason = Reason.QUEUES_ELSEWHERE;
+            reason = LimitReason.QUEUES_ELSEWHERE;
         }
         return isReached;
     }
 
-    private Reason grow(FunctionProfile function, Readings readings, long now) {
+    private LimitReason grow(FunctionProfile function, Readings readings, long now) {
         int fitting = heap.fitting();
         if (gotError && now - raised < FULL_HEAP_PAUSE_NANOS + Math.min(times.recent(), PATIENCE_NANOS)) {
-            return Reason.FULL_HEAP;
+            return LimitReason.FULL_HEAP;
         }
         if (!hadProcessor) {
-            return Reason.PROCESSORS;
+            return LimitReason.PROCESSORS;
         }
         if (fitting <= calls) {
             calls += gotError || peak != calls ? 0 : heap.tryMore(calls, now);
-            return hadFullHeap ? Reason.FULL_HEAP : Reason.HEAP;
+            return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.HEAP;
         }
         Readings.Programs programs = readings.programsOf(function);
         hasPrograms = programs != Readings.Programs.NONE;
         if (programs == Readings.Programs.EXCEED_PROCESSORS) {
             calls -= calls > processors && running <= calls ? 1 : 0;
-            return Reason.PROGRAMS;
+            return LimitReason.PROGRAMS;
         }
         if (programs == Readings.Programs.USE_ALL_PROCESSORS && calls >= processors) {
-            return Reason.PROGRAMS;
+            return LimitReason.PROGRAMS;
         }
         if (programs == Readings.Programs.USE_ALL_MEMORY) {
-            return Reason.PROGRAM_MEMORY;
+            return LimitReason.PROGRAM_MEMORY;
         }
         long leap = Math.min((long) factor(now) * calls, heap.surelyFitting());
-        raise((int) Math.min(fitting, Math.max(leap, calls + 1L + calls / 4)), now);
-        return hadFullHeap ? Reason.FULL_HEAP : Reason.GROWS;
+        int most = function.waiting > STEADY_WAITING_MAX && times.expectsEnds(now - lastEnd)
+                ? Math.min(fitting, times.supported())
+                : fitting;
+        if (most > calls) {
+            raise((int) Math.min(most, Math.max(leap, calls + 1L + calls / 4)), now);
+        }
+        return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.GROWS;
     }
 
     private int factor(long now) {
@@ -410,7 +443,7 @@ public final class ConcurrencyLimit {
     synchronized int halve(int ran, boolean isLikelyCause, long now) {
         gotError |= isLikelyCause;
         applies = hadFullHeap = true;
-        reason = Reason.FULL_HEAP;
+        reason = LimitReason.FULL_HEAP;
         calls = Math.max(1, ran / 2);
         heap.overflowedWith(ran);
         reached = raised = progressed = now;
@@ -421,19 +454,10 @@ public final class ConcurrencyLimit {
 
     /// The limit and its reason, if calls wait for it or would.
     public synchronized Optional<Reached> reached() {
-        if (!applies || !isWatched || running < calls || reason == Reason.PROCESSORS) {
+        if (!applies || !isWatched || running < calls || reason == LimitReason.PROCESSORS) {
             return Optional.empty();
         }
-        return Optional.of(new Reached(
-                calls,
-                switch (reason) {
-                    case GROWS, PROCESSORS -> "the node starts more while that pays";
-                    case PROGRAMS -> "their programs use all processors";
-                    case PROGRAM_MEMORY -> "the machine has no memory for more of their programs";
-                    case HEAP -> heap.describe();
-                    case FULL_HEAP -> "the heap was full (HYP-RUN-015)";
-                    case QUEUES_ELSEWHERE -> times.describe();
-                }));
+        return Optional.of(new Reached(calls, reason.describe(heap, times)));
     }
 
     /// As [#reached], but empty for a call that may pass the limit.

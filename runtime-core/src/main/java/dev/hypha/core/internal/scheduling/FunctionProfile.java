@@ -21,6 +21,9 @@ public final class FunctionProfile {
     /// The same for a call that mostly waits, as it keeps its processor until the next sample.
     private static final long WORK_BESIDE_WAITS_MIN_NANOS = MILLISECONDS.toNanos(5);
 
+    /// With a smaller part of a processor, a call is rather queued than running.
+    private static final double CROWDED_SHARE = 0.5;
+
     private static final int LIGHT_ROW = 16;
 
     /// The first calls load classes, so the quickest of this many counts.
@@ -43,6 +46,7 @@ public final class FunctionProfile {
     private final boolean pooled;
     private final LongAdder calls = new LongAdder();
     private volatile boolean computes;
+    private volatile long crowdedNanos;
 
     private long work;
     private long workAfterWait;
@@ -66,7 +70,7 @@ public final class FunctionProfile {
     public FunctionProfile(boolean background, boolean pooled) {
         this.pooled = pooled;
         this.background = background;
-        this.limit = new ConcurrencyLimit(!background);
+        this.limit = new ConcurrencyLimit(!background, pooled);
     }
 
     /// Whether its calls must ask the [ProcessorQueue] for a processor.
@@ -132,6 +136,21 @@ public final class FunctionProfile {
     void foundComputing() {
         lightRow = 0;
         computes = !background;
+    }
+
+    /// Takes the time since the last tick.
+    void countCrowding(long nanos, int processors) {
+        double share = (double) processors * Ticket.PROCESSOR / Math.max(1, load);
+        if (share < CROWDED_SHARE) {
+            crowdedNanos = crowdedNanos() + (long) (nanos * (1 - share));
+        }
+    }
+
+    /// A clock that runs while calls which have begun wait for a processor, because far too many of this function
+    /// compute.
+    /// Thread-safe.
+    public long crowdedNanos() {
+        return crowdedNanos;
     }
 
     void firstSample(boolean computing) {

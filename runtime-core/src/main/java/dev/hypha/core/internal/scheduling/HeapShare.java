@@ -5,6 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Estimates how many calls of a function the heap holds, by how much it has grown since they began to pile up.
 /// What was in it before, such as the application's cache, is not theirs. Not thread-safe.
+///
+/// A pooled thread may keep its memory after its call. Such calls count since their first batch, and only new threads
+/// can
+/// show what they take.
 final class HeapShare {
     /// The part of the free heap that calls may fill. The rest is for garbage, and for what they have yet to allocate.
     private static final double SHARE = 0.55;
@@ -15,20 +19,32 @@ final class HeapShare {
     private static final long TRIAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int TRIAL_DOUBLINGS_MAX = 7;
 
+    private final boolean pooled;
     private Readings.HeapBytes heap = new Readings.HeapBytes(0, 0, 1);
     private long liveBefore;
     private long usedBefore;
     private int calls;
+    private int callsOfLastReading;
 
     private @Nullable HeapTrial trial;
     private int lent;
     private int confirmations;
     private long confirmed;
 
-    /// Counts growth from now on.
-    void begin(long used) {
+    HeapShare(boolean pooled) {
+        this.pooled = pooled;
+    }
+
+    /// Counts growth from now on, unless what is in the heap may be of earlier calls.
+    void renew(long used) {
+        if (!isTheirs() && !(pooled && calls > 0)) {
+            begin(used);
+        }
+    }
+
+    private void begin(long used) {
         liveBefore = usedBefore = used;
-        calls = 0;
+        calls = callsOfLastReading = 0;
         trial = null;
         confirmations = 0;
         lent = 0;
@@ -39,6 +55,7 @@ final class HeapShare {
         heap = now;
         liveBefore = Math.min(liveBefore, now.live());
         usedBefore = Math.min(usedBefore, now.used());
+        callsOfLastReading = calls;
         calls = Math.max(calls, running);
     }
 
@@ -51,15 +68,18 @@ final class HeapShare {
         int byLive = fitting(SHARE, liveBefore, heap.live());
         // Blocked calls cause no collection, so their objects may fill the whole young generation unnoticed.
         boolean isFilling = heap.live() - liveBefore > SHARE / 2 * (heap.max() - liveBefore);
-        return (isFilling
+        int fitting = (isFilling
                         ? Math.min(byLive, Math.max(calls, fitting(SHARE_WITH_GARBAGE, liveBefore, heap.used())))
                         : byLive)
                 - lent;
+        return pooled ? Math.max(fitting, calls) : fitting;
     }
 
     /// How many fit even if none of the new objects is garbage.
     int surelyFitting() {
-        return fitting(SHARE, usedBefore, heap.used());
+        int fitting = fitting(SHARE, usedBefore, heap.used());
+        // New threads may still be building their values.
+        return pooled ? (int) ((long) fitting * callsOfLastReading / Math.max(1, calls)) : fitting;
     }
 
     /// With more than these, the heap would be full.
@@ -87,7 +107,7 @@ final class HeapShare {
     int beginTrial(int limit, boolean takesBack) {
         HeapTrial begun = new HeapTrial(heap, limit, bytesOfEach());
         trial = begun;
-        lent = takesBack ? begun.more() : 0;
+        lent = takesBack && !pooled ? begun.more() : 0;
         return begun.more();
     }
 

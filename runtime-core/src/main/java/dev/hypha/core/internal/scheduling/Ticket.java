@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.scheduling;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One call in a [ProcessorQueue]: its place while it waits, and its use of processors when it runs.
@@ -8,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 public final class Ticket<C> {
     /// The weight of a call that uses one processor.
     static final int PROCESSOR = 4;
+
+    /// A call with less time than this never waits for the limit of its function.
+    private static final long URGENT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /// What decides a call's turn.
     ///
@@ -50,7 +54,7 @@ public final class Ticket<C> {
     /// The time until its deadline when it [#arrived]; 0 without one.
     long time;
 
-    long arrived;
+    private long arrived;
     Consent consent = Consent.GIVEN;
     long consentChanged;
     boolean askedAhead;
@@ -99,6 +103,14 @@ public final class Ticket<C> {
     public void dueAt(long deadline, long now) {
         arrived = now;
         time = Math.max(1, deadline - now);
+    }
+
+    /// Whether a longer wait could make the call miss its deadline.
+    ///
+    /// @param longest the time of the longest call, if more calls are known to do harm; else 0
+    boolean isUrgent(long longest, long now) {
+        long spare = longest == 0 ? time / 20 : Math.min(time / 3, time - 3 * longest);
+        return time != 0 && (time <= URGENT_NANOS || now - arrived >= spare);
     }
 
     /// Hands the turn over to the call, which must end it.

@@ -37,6 +37,10 @@ public record TimeLimit(long untilNanos, Duration time) {
         return sooner ? other : this;
     }
 
+    public TimeLimit extendedBy(long nanos) {
+        return new TimeLimit(nonZero(untilNanos + nanos), time);
+    }
+
     public boolean isOver() {
         return !isNone() && remainingNanos() <= 0;
     }

@@ -46,4 +46,23 @@ class ThreadPoolTest {
                         .join());
         borrowed.release("first");
     }
+
+    @Test
+    void afterAFullHeapOnlyNewThreadsAreReused() throws InterruptedException {
+        ThreadPool pool = new ThreadPool("pooled", Duration.ofHours(1));
+        PooledThread idle = pool.borrow("first");
+        PooledThread busy = pool.borrow("second");
+        idle.release("first");
+
+        pool.retireAll();
+        idle.join();
+        busy.release("second");
+        busy.join();
+
+        PooledThread next = pool.borrow("third");
+        next.release("third");
+        assertEquals(next, pool.borrow("fourth"));
+        next.release("fourth");
+        pool.close();
+    }
 }

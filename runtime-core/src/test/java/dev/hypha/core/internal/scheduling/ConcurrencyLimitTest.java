@@ -9,20 +9,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Allocates;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Computes;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Function;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.KeepsPerThread;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Queries;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.RunsProgram;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Batches that a fixed pool of threads passes, and programs that rely on all calls running at once. All times are
-/// virtual
-/// milliseconds.
+/// virtual milliseconds.
 class ConcurrencyLimitTest {
     private SimulatedWorker worker = new SimulatedWorker(2);
     private final Function function = new Function();
@@ -217,5 +218,70 @@ class ConcurrencyLimitTest {
         worker.finish();
 
         atMost(600, function.lastEnd);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 230, 300, 450})
+    void slowQueriesLetNoMoreCallsQueueInAnyBatch(int time) {
+        for (int calls = 200; calls < 210; calls++) {
+            worker.spawn(function, calls, new Queries(time));
+            worker.finish();
+        }
+
+        atMost(100, function.mostAtOnce);
+        atMost(1.1 * 205 * time, function.lastEnd);
+    }
+
+    @Test
+    void aSecondBatchDoesNotRepeatTheOvershootOfTheFirst() {
+        worker.spawn(function, 600, new Queries(1_000));
+        worker.finish();
+        function.mostAtOnce = 0;
+        worker.spawn(function, 600, new Queries(1_000));
+        worker.finish();
+
+        atMost(100, function.mostAtOnce);
+    }
+
+    @Test
+    void whatAnEarlierBatchHasTaughtMissesNoDeadline() {
+        for (int calls = 1_500; calls < 2_000; calls += 100) {
+            worker.options = _ -> {};
+            Function both = new Function();
+            worker.spawn(both, calls, new Queries(20));
+            worker.finish();
+            worker.pass(500);
+            int begun = worker.millis;
+            worker.options = ticket -> ticket.dueAt(worker.now() + TimeUnit.SECONDS.toNanos(3), worker.now());
+            worker.spawn(both, 2_000, new Waits(2_500));
+            worker.finish();
+
+            atMost(begun + 3_000, both.lastEnd);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 20, 40})
+    void whatPooledThreadsKeepCountsInLaterBatches(int megabytes) {
+        Function pooled = new Function(true);
+        for (int batch = 0; batch < 10; batch++) {
+            worker.spawn(pooled, 800, new KeepsPerThread(megabytes), new Waits(30));
+            worker.finish();
+            worker.pass(1_000);
+        }
+
+        atMost(780, worker.mostMegabytes);
+    }
+
+    @Test
+    void quickCallsMayPileUpOnceThatHasProvedHarmless() {
+        ConcurrencyLimit limit = function.profile.limit();
+        for (boolean isFirst : new boolean[] {true, false}) {
+            worker.spawn(function, 100, new Waits(1));
+            worker.finish();
+            IntStream.range(0, 20).forEach(_ -> limit.beginQuickCall());
+            assertEquals(isFirst, limit.applies());
+            IntStream.range(0, 20).forEach(_ -> limit.endQuickCall());
+        }
     }
 }

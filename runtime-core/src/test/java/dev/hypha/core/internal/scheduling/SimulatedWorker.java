@@ -11,8 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// One node with a heap of 1,000 MB, in virtual time. Its calls are lists of steps that wait, compute, allocate, or use
-/// a
-/// pool of ten connections.
+/// a pool of ten connections.
 final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
     private static final int TICK_MILLIS = 20;
     private static final int CONNECTIONS = 10;
@@ -29,15 +28,26 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
 
     record Allocates(int megabytes) implements Step {}
 
+    record KeepsPerThread(int megabytes) implements Step {}
+
     record WaitsUntil(BooleanSupplier condition) implements Step {}
 
     /// A function, and what its calls have met.
     static final class Function {
-        final FunctionProfile profile = new FunctionProfile(false, false);
+        final FunctionProfile profile;
+        int threads;
         int running;
         int mostAtOnce;
         int longestDelay;
         int lastEnd;
+
+        Function() {
+            this(false);
+        }
+
+        Function(boolean pooled) {
+            profile = new FunctionProfile(false, pooled);
+        }
     }
 
     final class Call {
@@ -147,6 +157,11 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
                 case RunsProgram(int time) -> advance(call, speed) >= time;
                 case Queries(int time) -> connections++ < CONNECTIONS && advance(call, 1) >= time;
                 case WaitsUntil(var condition) -> condition.getAsBoolean();
+                case KeepsPerThread(int size) -> {
+                    megabytes += size * (call.function.mostAtOnce - call.function.threads);
+                    call.function.threads = call.function.mostAtOnce;
+                    yield true;
+                }
                 case Allocates(int size) -> {
                     call.megabytes += size;
                     megabytes += size;

@@ -1,0 +1,135 @@
+package dev.hypha.core;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.Call;
+import dev.hypha.TaskContext;
+import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
+import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.NeedResources;
+import dev.hypha.testkit.internal.Await;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/// Batches on real threads that differ from what their node has learned, or share it with another.
+@Timeout(120)
+class ChangingBatchesTest {
+    private static final AtomicInteger BEGUN = new AtomicInteger();
+    private static volatile CountDownLatch firstPart = new CountDownLatch(1);
+    private static volatile boolean released;
+
+    private final Node node = TestNodes.node(
+            "node", new FakeTransport(new FakeTransport.Network()), Map.of(NeedResources.PROCESSORS, 1L));
+
+    @DistributedFunction
+    static void converts(boolean isDone) throws InterruptedException {
+        if (!isDone) {
+            BEGUN.incrementAndGet();
+            firstPart.await();
+        }
+    }
+
+    @DistributedFunction(timeLimit = "1h")
+    static void downloadsAndComputes() throws InterruptedException {
+        BEGUN.incrementAndGet();
+        firstPart.await();
+        while (!released) {
+            Thread.onSpinWait();
+        }
+    }
+
+    @DistributedFunction
+    static int compresses() throws IOException, InterruptedException {
+        return TaskContext.current()
+                .start(new ProcessBuilder("sh", "-c", "(while kill -0 $PPID; do :; done) & wait"))
+                .waitFor();
+    }
+
+    @DistributedFunction
+    static int fetches() throws IOException, InterruptedException {
+        BEGUN.incrementAndGet();
+        return TaskContext.current().start(new ProcessBuilder("cat")).waitFor();
+    }
+
+    @BeforeEach
+    void reset() {
+        BEGUN.set(0);
+        firstPart = new CountDownLatch(1);
+        released = false;
+    }
+
+    @AfterEach
+    void stop() {
+        firstPart.countDown();
+        released = true;
+        node.parts().executions().all().forEach(Execution::cancel);
+        node.close();
+    }
+
+    private void spawn(int count, Call<?> call) {
+        for (int i = 0; i < count; i++) {
+            var _ = node.spawn(call);
+        }
+    }
+
+    private FunctionProfile profile(FunctionDescriptor<?, ?> function) {
+        return node.parts().functions().get(function.id()).profile();
+    }
+
+    @Test
+    void aBatchThatSkipsItsFirstInputsGetsItsLimitBack() throws InterruptedException {
+        ConcurrencyLimit limit = profile(ChangingBatchesTestCalls.CONVERTS).limit();
+        while (limit.applies()) {
+            node.spawn(ChangingBatchesTestCalls.converts(true)).join();
+        }
+
+        spawn(20, ChangingBatchesTestCalls.converts(false));
+        Await.until(() -> BEGUN.get() == 20);
+
+        assertTrue(limit.applies());
+    }
+
+    @Test
+    void theTimeLimitLeavesOutTheWaitOfACrowdForProcessors() {
+        spawn(4, ChangingBatchesTestCalls.downloadsAndComputes());
+        Await.until(() -> BEGUN.get() == 4);
+        Execution call = node.parts().executions().all().getFirst();
+        Duration left = call.remaining().orElseThrow();
+        long begun = System.nanoTime();
+
+        firstPart.countDown();
+
+        Await.until(() -> left.minusNanos(System.nanoTime() - begun)
+                        .plusMillis(100)
+                        .compareTo(call.remaining().orElseThrow())
+                < 0);
+    }
+
+    @Test
+    @Tag("process")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has the parents and states of processes in /proc")
+    void programsThatWaitPassThoseOfAnotherFunctionThatCompute() {
+        ConcurrencyLimit limit = profile(ChangingBatchesTestCalls.COMPRESSES).limit();
+        spawn(10, ChangingBatchesTestCalls.compresses());
+        Await.until(() -> limit.reached()
+                .filter(it -> it.reason().contains("their programs use all processors"))
+                .isPresent());
+
+        spawn(30, ChangingBatchesTestCalls.fetches());
+
+        Await.until(() -> BEGUN.get() == 30);
+        assertTrue(profile(ChangingBatchesTestCalls.COMPRESSES).hasWaiting());
+    }
+}
