@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// within
 /// their function, which counts no more than any other queue.
 final class AttemptLimit {
+    /// So that a crowd of calls that never end still frees the node.
+    private static final int STRETCH_MAX = 10;
+
     private final Execution call;
     private final TimeLimit limit;
     private final long crowdedBefore;
@@ -50,7 +53,13 @@ final class AttemptLimit {
     }
 
     private TimeLimit extended() {
-        return exceeded() != null ? limit : limit.extendedBy(call.profile().crowdedNanos() - crowdedBefore);
+        return exceeded() != null
+                ? limit
+                : limit.extendedBy(extension(limit.time(), call.profile().crowdedNanos() - crowdedBefore));
+    }
+
+    static long extension(Duration time, long crowdedNanos) {
+        return Math.min(crowdedNanos, (long) ((STRETCH_MAX - 1.0) * TimeLimit.saturatedNanos(time)));
     }
 
     /// The time until the deadline or the time limit of a call, whichever comes first.

@@ -133,6 +133,9 @@ abstract class Execution
     @Override
     public abstract TaskId id();
 
+    /// The number in that id.
+    abstract long sequence();
+
     /// The deadline by `System.nanoTime()`, 0 for none.
     abstract long deadlineNanos();
 

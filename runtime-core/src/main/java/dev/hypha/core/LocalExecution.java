@@ -240,6 +240,7 @@ final class LocalExecution extends Execution {
         return spawned;
     }
 
+    @Override
     long sequence() {
         return spawned.sequence();
     }

@@ -119,6 +119,11 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     }
 
     @Override
+    long sequence() {
+        return sequence;
+    }
+
+    @Override
     long deadlineNanos() {
         return deadlineNanos;
     }

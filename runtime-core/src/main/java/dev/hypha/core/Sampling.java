@@ -27,7 +27,7 @@ final class Sampling {
             turn.begin(System.nanoTime());
         } else if (!call.ungated) {
             FunctionProfile function = call.profile();
-            if (!function.isBackground() && !function.limit().applies()) {
+            if (!function.isBackground() && function.limit().countsQuickCall(call.sequence())) {
                 call.countAsQuick(function.limit());
             }
         }

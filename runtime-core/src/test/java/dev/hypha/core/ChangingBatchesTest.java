@@ -1,8 +1,13 @@
 package dev.hypha.core;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
+import dev.hypha.Failure;
+import dev.hypha.JoinHandle;
+import dev.hypha.Outcome;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
@@ -12,9 +17,11 @@ import dev.hypha.spi.NeedResources;
 import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +52,7 @@ class ChangingBatchesTest {
     static void downloadsAndComputes() throws InterruptedException {
         BEGUN.incrementAndGet();
         firstPart.await();
-        while (!released) {
+        while (!released && !Thread.interrupted()) {
             Thread.onSpinWait();
         }
     }
@@ -98,7 +105,7 @@ class ChangingBatchesTest {
         spawn(20, ChangingBatchesTestCalls.converts(false));
         Await.until(() -> BEGUN.get() == 20);
 
-        assertTrue(limit.applies());
+        assertTrue(limit.applies(), "although no slow call has ended");
     }
 
     @Test
@@ -115,6 +122,28 @@ class ChangingBatchesTest {
                         .plusMillis(100)
                         .compareTo(call.remaining().orElseThrow())
                 < 0);
+    }
+
+    @Test
+    void aCrowdThatNeverEndsStillReachesItsTimeLimit() throws InterruptedException {
+        Duration limit = Duration.ofMillis(300);
+        node.parts().executions().processors().slowStart(false);
+        List<JoinHandle<Void>> calls = Stream.generate(() -> node.spawn(
+                        ChangingBatchesTestCalls.downloadsAndComputes().timeLimit(limit)))
+                .limit(4)
+                .toList();
+        Await.until(() -> BEGUN.get() == 4);
+
+        firstPart.countDown();
+
+        for (JoinHandle<Void> each : calls) {
+            assertInstanceOf(
+                    Failure.TimedOut.class,
+                    assertInstanceOf(Outcome.Failed.class, each.outcome()).failure());
+        }
+        assertEquals(
+                9 * limit.toNanos(),
+                AttemptLimit.extension(limit, Duration.ofHours(1).toNanos()));
     }
 
     @Test

@@ -43,6 +43,11 @@ final class TestOwner extends Execution {
     }
 
     @Override
+    long sequence() {
+        return 0;
+    }
+
+    @Override
     long deadlineNanos() {
         return 0;
     }

@@ -105,7 +105,12 @@ public final class ConcurrencyLimit {
         quick.wasSlow();
     }
 
-    /// Counts a call that begins while the limit does not apply, until [#endQuickCall].
+    /// Whether a call without a turn must be counted, by its number at its caller.
+    public boolean countsQuickCall(long sequence) {
+        return !applies && quick.counts(sequence);
+    }
+
+    /// Counts such a call until [#endQuickCall].
     public void beginQuickCall() {
         if (quick.begin()) {
             applyToPile();

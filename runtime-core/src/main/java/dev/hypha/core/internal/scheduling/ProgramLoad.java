@@ -15,6 +15,8 @@ public record ProgramLoad(List<Program> programs, boolean isFirst, boolean isBus
     /// Programs that each use less of a processor are not why the machine is busy.
     private static final double IDLE = 0.05;
 
+    /// One process.
+    ///
     /// @param child the id of the JVM's child process that it is, or descends from
     /// @param used the processors that it has used since the last reading
     public record Program(long child, boolean isRunnable, double used) {}

@@ -284,4 +284,24 @@ class ConcurrencyLimitTest {
             IntStream.range(0, 20).forEach(_ -> limit.endQuickCall());
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"100, 9", "200000, 100"})
+    void callsThatBlockAfterQuickOnesBringTheLimitBack(int quick, int blockedMax) {
+        ConcurrencyLimit limit = function.profile.limit();
+        worker.spawn(function, 100, new Waits(1));
+        worker.finish();
+        int begun = 0;
+        while (!limit.applies()) {
+            atMost(quick + blockedMax, ++begun);
+            if (limit.countsQuickCall(begun)) {
+                limit.beginQuickCall();
+                if (begun <= quick) {
+                    limit.endQuickCall();
+                }
+            }
+        }
+
+        assertTrue(begun > quick);
+    }
 }
