@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The time limit of a running [Execution]. When it is over, this notes where the function is, and stops the call.
 ///
 /// A node may start a whole first batch before it learns that the calls compute. They then queue for the processors
-/// within
-/// their function, which counts no more than any other queue.
+/// within their function, which counts no more than any other queue.
 final class AttemptLimit {
     /// So that a crowd of calls that never end still frees the node.
     private static final int STRETCH_MAX = 10;

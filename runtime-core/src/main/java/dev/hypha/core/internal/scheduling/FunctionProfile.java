@@ -147,8 +147,7 @@ public final class FunctionProfile {
     }
 
     /// A clock that runs while calls which have begun wait for a processor, because far too many of this function
-    /// compute.
-    /// Thread-safe.
+    /// compute. Thread-safe.
     public long crowdedNanos() {
         return crowdedNanos;
     }

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// What was in it before, such as the application's cache, is not theirs. Not thread-safe.
 ///
 /// A pooled thread may keep its memory after its call. Such calls count since their first batch, and only new threads
-/// can
-/// show what they take.
+/// can show what they take.
 final class HeapShare {
     /// The part of the free heap that calls may fill. The rest is for garbage, and for what they have yet to allocate.
     private static final double SHARE = 0.55;

@@ -11,10 +11,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Guesses which call has started which child process, which neither the JDK nor the system tells for virtual threads.
-/// It
-/// pairs new processes with the calls that wait for one and have none, the newest first. A wrong guess ends with its
-/// process.
-/// Not thread-safe.
+/// It pairs new processes with the calls that wait for one and have none, the newest first. A wrong guess ends with its
+/// process. Not thread-safe.
 ///
 /// @param <C> the type that represents calls
 public final class ProgramOwners<C> {

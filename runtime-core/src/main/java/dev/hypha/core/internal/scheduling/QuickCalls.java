@@ -4,8 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Decides when the calls of a function are so quick that they need no [ConcurrencyLimit], and notices when that ends.
-/// A
-/// batch that is run again skips its first inputs, and then meets real work.
+/// A batch that is run again skips its first inputs, and then meets real work.
 ///
 /// Guarded by the limit, except for [#counts], [#begin] and [#end].
 final class QuickCalls {
