@@ -111,8 +111,8 @@ final class CallTimes {
     }
 
     /// The limit that the ended calls support. A call shows its wait only when it ends, so a limit that grew with the
-    /// clock would be far too high by then. This one stays at a multiple of the connections, however many calls queue
-    /// for them.
+    /// clock would be far too high by then. This one stays at a multiple of the connections, however many calls
+    /// queue for them.
     int supported() {
         return supported;
     }
