@@ -1,97 +1,28 @@
 package dev.hypha.core.internal.scheduling;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.MINUTES;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// How many calls of one function may run on a node. It begins at the number of processors, and grows while that pays,
-/// like the window of TCP. Thread-safe.
-///
-/// | each 100 ms; the first row that applies | the limit |
-/// |---|---|
-/// | calls take three times as long as with few ([CallTimes]) | shrinks by a tenth |
-/// | more of their programs are runnable than there are processors | shrinks by one |
-/// | it is not needed, or the function's calls or their programs use all processors | stays |
-/// | the heap would not hold more calls ([HeapShare]), or the machine more programs | stays |
-/// | calls end, but too few yet to show that more would not queue ([CallTimes#supported]) | stays |
-/// | no call has ended in the half second since they piled up, and all only wait | grows fourfold |
-/// | all only wait, and more of them have taken no longer | doubles; grows fourfold if they take under 100 ms |
-/// | otherwise | grows by a quarter |
-///
-/// A full heap halves it. It also grows, ever more rarely, while no call ends, because they may wait for each other.
-/// It does not apply to a function whose calls are [quick][QuickCalls].
+/// Gives turns to as many calls of one function as its [LimitEstimate] allows on a node. It does not apply to a
+/// function whose calls are [quick][QuickCalls]. Thread-safe.
 public final class ConcurrencyLimit {
-
-    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
-
-    /// Calls that download something show only after this time what they need.
-    private static final long CAUTION_NANOS = MILLISECONDS.toNanos(500);
-
-    /// Calls that arrive with this gap, and find at most so many waiting, are no batch.
-    private static final long STEADY_NANOS = MILLISECONDS.toNanos(2);
-
-    /// The same while nothing is known of a function: a loop that reads a file for each call is quicker.
-    private static final long FIRST_STEADY_NANOS = MILLISECONDS.toNanos(50);
-
-    private static final int STEADY_WAITING_MAX = 4;
-
     private static final long SINGLE_NANOS = MILLISECONDS.toNanos(10);
     private static final int EXTRA_MAX = 8;
 
-    private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
-    private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
-    private static final int PATIENCE_DOUBLINGS_MAX = 6;
-    private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
-
-    private final boolean pooled;
     private final QuickCalls quick = new QuickCalls();
-    private HeapShare heap;
-    private CallTimes times = new CallTimes();
-
+    private final LimitEstimate estimate;
     private volatile boolean applies;
     private volatile boolean isWatched;
-    private int processors;
-    private int calls;
-    private int callsBeforeTrial;
 
-    private LimitReason reason = LimitReason.GROWS;
-
-    private boolean hasPrograms;
-    private volatile boolean hadFullHeap;
-    private boolean gotError;
-
-    private int running;
-    private int begun;
+    /// The turns that the estimate does not count.
     private int extra;
-
-    private boolean hasEnds;
-    private int stalls;
-
-    // Since the last adjustment.
-    private int peak;
-    private boolean hadArrivals;
-    private boolean hadProcessor;
-    private boolean computed;
-
-    private long ticked;
-    private long adjusted;
-    private long raised;
-    private long reached;
-    private long renewed;
-    private long piledUp;
-    private long stepped;
-    private long arrived;
-    private long progressed;
-    private long lastEnd;
 
     /// @param pooled whether the calls run on pooled threads
     ConcurrencyLimit(boolean applies, boolean pooled) {
         this.applies = applies;
-        this.pooled = pooled;
-        this.heap = new HeapShare(pooled);
+        this.estimate = new LimitEstimate(pooled);
     }
 
     /// Whether calls need a [Turn].
@@ -125,8 +56,7 @@ public final class ConcurrencyLimit {
         if (!applies) {
             applies = true;
             quick.piledUp();
-            times = new CallTimes();
-            hasEnds = false;
+            estimate.forgetTimes();
         }
     }
 
@@ -142,8 +72,6 @@ public final class ConcurrencyLimit {
 
         private Turn(boolean isExtra) {
             this.isExtra = isExtra;
-            running += isExtra ? 0 : 1;
-            extra += isExtra ? 1 : 0;
         }
 
         /// Records that the function begins.
@@ -152,8 +80,7 @@ public final class ConcurrencyLimit {
                 if (!isOver && !hasBegun && !isExtra) {
                     hasBegun = true;
                     began = now;
-                    beside = ++begun;
-                    peak = Math.max(peak, begun);
+                    beside = estimate.began();
                 }
             }
         }
@@ -169,10 +96,12 @@ public final class ConcurrencyLimit {
             synchronized (ConcurrencyLimit.this) {
                 if (!isOver) {
                     isOver = true;
-                    running -= isExtra ? 0 : 1;
-                    extra -= isExtra ? 1 : 0;
-                    if (hasBegun) {
+                    if (isExtra) {
+                        extra--;
+                    } else if (hasBegun) {
                         ended(now - began, beside, now);
+                    } else {
+                        estimate.withdrawn();
                     }
                 }
             }
@@ -180,16 +109,8 @@ public final class ConcurrencyLimit {
     }
 
     private void ended(long nanos, int beside, long now) {
-        begun--;
-        times.add(nanos, beside);
-        hasEnds = true;
-        stalls = 0;
-        progressed = now;
-        lastEnd = now;
-        if (times.hasQueued()) { // so that the next batch does not begin with the overshoot of this one
-            calls = Math.min(calls, Math.max(times.supported(), Math.max(processors, 2 * (running + 1))));
-        }
-        if (quick.areQuick(nanos, begun, processors) && !hadFullHeap) {
+        estimate.ended(nanos, beside, now);
+        if (quick.areQuick(nanos, estimate.begun(), estimate.processors()) && !hadFullHeap()) {
             applies = false;
         }
     }
@@ -197,277 +118,79 @@ public final class ConcurrencyLimit {
     /// Gives a new call a turn without the queue's lock, if there is room. A few single calls also pass a batch that
     /// queues elsewhere, because they may be for another host or tenant.
     synchronized @Nullable Turn tryTurn(boolean othersWait, long now) {
-        if (isWatched && !othersWait && running < calls) {
+        if (isWatched && !othersWait && estimate.hasRoom()) {
             return turn(true, now);
         }
-        boolean isSingle = now - arrived >= SINGLE_NANOS;
-        arrived = now;
-        boolean passes = isWatched
-                && isSingle
-                && extra < EXTRA_MAX
-                && times.hasQueued()
-                && !hadFullHeap
-                && !hasPrograms
-                && heap.fitting() > running + EXTRA_MAX;
-        return passes ? new Turn(true) : null;
+        boolean isSingle = estimate.arrived(now) >= SINGLE_NANOS;
+        if (!isWatched || !isSingle || extra >= EXTRA_MAX || !estimate.onlyQueues(EXTRA_MAX)) {
+            return null;
+        }
+        Turn turn = new Turn(true);
+        extra++;
+        return turn;
     }
 
     /// @param isNew whether the call has not waited
     synchronized Turn turn(boolean isNew, long now) {
         Turn turn = new Turn(false);
-        hadArrivals |= isNew;
-        arrived = isNew ? now : arrived;
-        if (running > calls && isSteady(now)) {
-            calls++;
-            stepped = now;
-        }
+        estimate.granted(isNew, now);
         return turn;
     }
 
     synchronized boolean admits(Ticket<?> ticket, long now) {
-        if (!applies || running < calls) {
-            return true;
-        }
-        return !hadFullHeap
-                && (ticket.passesLimit
-                        || (running < heap.barelyFitting() && isUrgent(ticket, now))
-                        || (ticket.function.waiting <= STEADY_WAITING_MAX
-                                && !ticket.function.computes()
-                                && isSteady(now)));
-    }
-
-    private boolean isSteady(long now) {
-        boolean isKnown = times.longest() > 0 || now - piledUp >= CAUTION_NANOS;
-        return reason == LimitReason.GROWS
-                && !hasPrograms
-                && now - stepped >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
-    }
-
-    /// That calls queue elsewhere must show in this batch, because they may ask another service than the last one.
-    private boolean isUrgent(Ticket<?> ticket, long now) {
-
-        boolean hasReason = (times.hasQueued() && hasEnds) || hasPrograms || heap.isTheirs();
-        return ticket.isUrgent(hasReason ? times.longest() : 0, now);
+        return !applies || estimate.hasRoom() || estimate.letsPass(ticket, now);
     }
 
     /// How many more calls may start.
     ///
     /// @param passing whether only a full heap limits them
     synchronized int room(int nodeProcessors, boolean passing) {
-        return !applies || (passing && !hadFullHeap)
-                ? Integer.MAX_VALUE
-                : Math.max(0, (calls == 0 ? nodeProcessors : calls) - running);
+        return !applies || (passing && !hadFullHeap()) ? Integer.MAX_VALUE : estimate.room(nodeProcessors);
     }
 
     /// Whether the limit also holds for calls that would pass it.
     public boolean hadFullHeap() {
-        return hadFullHeap;
+        return estimate.hadFullHeap();
     }
 
-    // ---- adjusting
+    // ---- adjusting, as the same methods of the estimate do
 
     boolean isWatched() {
         return isWatched;
     }
 
-    /// Prepares for [#tick]s, because calls arrive.
     synchronized void watch(int nodeProcessors, long usedHeap, long now) {
-        processors = nodeProcessors;
-        if (calls == 0 || now - reached >= FORGOTTEN_NANOS) {
-            forget(now);
-        }
-        renew(usedHeap, now);
-        ticked = adjusted = raised = arrived = stepped = progressed = now;
+        estimate.watch(nodeProcessors, usedHeap, now);
         isWatched = true;
     }
 
-    private void forget(long now) {
-        calls = Math.max(processors, 2 * running);
-        times = new CallTimes();
-        reason = LimitReason.GROWS;
-        heap = new HeapShare(pooled);
-        gotError = hadFullHeap = false;
-        reached = now;
-    }
-
-    /// The garbage of an earlier batch of large calls must not count as the application's.
-    private void renew(long usedHeap, long now) {
-        if (reason != LimitReason.HEAP) {
-            heap.renew(usedHeap);
-        }
-        hasEnds = false;
-        renewed = piledUp = lastEnd = now;
-    }
-
-    /// Adjusts the limit if that is due.
-    ///
-    /// @param othersCompute whether calls of other functions have computed, and so may be what fills the heap
-    /// @return false if no call runs or waits, so that it needs no further ticks
     synchronized boolean tick(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
-        function.countCrowding(now - ticked, processors);
-        ticked = now;
-        computed |= function.load > 0;
-        hadProcessor |= function.load < processors * Ticket.PROCESSOR;
-        if (now - adjusted < PERIOD_NANOS) {
-            return true;
-        }
-        if (running == 0 && peak == 0 && function.waiting == 0) {
+        boolean goesOn = estimate.tick(function, readings, othersCompute, now);
+        if (!goesOn) {
             isWatched = false;
-            return false;
         }
-        if (applies) {
-            adjust(function, readings, othersCompute, now);
-        }
-
-        adjusted = now;
-        peak = begun;
-        hadArrivals = hadProcessor = computed = false;
-        return true;
-    }
-
-    private void adjust(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
-        boolean isReached = Math.max(peak, running) >= calls;
-        Readings.HeapBytes bytes = readings.heap();
-        if (isReached || function.waiting > 0) {
-            reached = renewed = now;
-        } else if (now - reached >= FORGOTTEN_NANOS) {
-            forget(now);
-            renew(bytes.used(), now);
-        } else if (now - renewed >= PATIENCE_NANOS || now - Math.max(arrived, reached) >= CAUTION_NANOS) {
-            renew(bytes.used(), now);
-        }
-        if (othersCompute && !function.computes()) {
-            heap.renew(bytes.used());
-        }
-        heap.read(bytes, peak);
-        calls = Math.max(1, calls - heap.judge(peak, now));
-
-        if (!shrinks(isReached, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
-            reason = grow(function, readings, now);
-        } else if (!isReached && function.waiting > 0) {
-            calls = Math.min(
-                    calls,
-                    Math.max(Math.max(processors, heap.peak()), heap.fitting())); // the heap may show a growth late
-        }
-
-        if (2 * begun <= running) {
-            piledUp = now; // their arguments are still being decoded
-        }
-        if (!isReached) {
-            progressed = now;
-        } else if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.recent()) {
-            stalls = Math.min(stalls + 1, PATIENCE_DOUBLINGS_MAX);
-            boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
-            raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
-        }
-    }
-
-    /// Calls that arrive one by one get twice the room that they use.
-    private boolean isNeeded() {
-        return Math.max(peak, running) >= calls || (hadArrivals && 2 * peak > calls);
+        return goesOn;
     }
 
     synchronized boolean mayGrow() {
-        return applies && (hadProcessor || reason != LimitReason.PROCESSORS) && isNeeded();
+        return applies && estimate.mayGrow();
     }
 
-    /// @return whether the calls queue elsewhere, so that the limit must not grow
-    private boolean shrinks(boolean isReached, long now) {
-        CallTimes.Verdict verdict = times.judge();
-        if (verdict == CallTimes.Verdict.SLOW_ANYWAY && !hadFullHeap) {
-            calls = Math.max(calls, Math.min(callsBeforeTrial, 2 * calls));
-        }
-        if (verdict == CallTimes.Verdict.USUAL || verdict == CallTimes.Verdict.SLOW_ANYWAY) {
-            callsBeforeTrial = calls;
-            return false;
-        }
-        if (calls <= processors || now - progressed > Math.max(PERIOD_NANOS, times.longest())) { // a queue would move
-            times.acceptSlow();
-            return false;
-        }
-        if (isReached) {
-            calls = Math.min(
-                    calls, Math.max(Math.max(processors, times.trialLimit()), calls - Math.ceilDiv(calls, 10)));
-            reason = LimitReason.QUEUES_ELSEWHERE;
-        }
-        return isReached;
-    }
-
-    private LimitReason grow(FunctionProfile function, Readings readings, long now) {
-        int fitting = heap.fitting();
-        if (gotError && now - raised < FULL_HEAP_PAUSE_NANOS + Math.min(times.recent(), PATIENCE_NANOS)) {
-            return LimitReason.FULL_HEAP;
-        }
-        if (!hadProcessor) {
-            return LimitReason.PROCESSORS;
-        }
-        if (fitting <= calls) {
-            calls += gotError || peak != calls ? 0 : heap.tryMore(calls, now);
-            return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.HEAP;
-        }
-        Readings.Programs programs = readings.programsOf(function);
-        hasPrograms = programs != Readings.Programs.NONE;
-        if (programs == Readings.Programs.EXCEED_PROCESSORS) {
-            calls -= calls > processors && running <= calls ? 1 : 0;
-            return LimitReason.PROGRAMS;
-        }
-        if (programs == Readings.Programs.USE_ALL_PROCESSORS && calls >= processors) {
-            return LimitReason.PROGRAMS;
-        }
-        if (programs == Readings.Programs.USE_ALL_MEMORY) {
-            return LimitReason.PROGRAM_MEMORY;
-        }
-        long leap = Math.min((long) factor(now) * calls, heap.surelyFitting());
-        int most = function.waiting > STEADY_WAITING_MAX && times.expectsEnds(now - lastEnd)
-                ? Math.min(fitting, times.supported())
-                : fitting;
-        if (most > calls) {
-            raise((int) Math.min(most, Math.max(leap, calls + 1L + calls / 4)), now);
-        }
-        return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.GROWS;
-    }
-
-    private int factor(long now) {
-        if (computed || hadFullHeap || hasPrograms) {
-            return 1;
-        }
-        if (!hasEnds) {
-            return now - piledUp >= CAUTION_NANOS ? 4 : 1;
-        }
-        return !times.isFlat() ? 1 : times.recent() <= PERIOD_NANOS ? 4 : 2;
-    }
-
-    private void raise(int to, long now) {
-        calls = to;
-        raised = progressed = now;
-    }
-
-    /// Halves the limit, because the heap was full while some calls ran.
-    ///
-    /// @param isLikelyCause whether one of them got the error
     synchronized int halve(int ran, boolean isLikelyCause, long now) {
-        gotError |= isLikelyCause;
-        applies = hadFullHeap = true;
-        reason = LimitReason.FULL_HEAP;
-        calls = Math.max(1, ran / 2);
-        heap.overflowedWith(ran);
-        reached = raised = progressed = now;
-        return calls;
+        applies = true;
+        return estimate.halve(ran, isLikelyCause, now);
     }
 
     // ---- reading
 
     /// The limit and its reason, if calls wait for it or would.
     public synchronized Optional<Reached> reached() {
-        if (!applies || !isWatched || running < calls || reason == LimitReason.PROCESSORS) {
-            return Optional.empty();
-        }
-        return Optional.of(new Reached(calls, reason.describe(heap, times)));
+        return applies && isWatched ? estimate.reached() : Optional.empty();
     }
 
     /// As [#reached], but empty for a call that may pass the limit.
     public synchronized Optional<Reached> reachedBy(Ticket<?> ticket) {
-        return ticket.passesLimit && !hadFullHeap ? Optional.empty() : reached();
+        return ticket.passesLimit && !hadFullHeap() ? Optional.empty() : reached();
     }
 
     /// A limit that is reached, and why it is not higher.

@@ -1,0 +1,381 @@
+package dev.hypha.core.internal.scheduling;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.util.Optional;
+
+/// Finds the number of calls for a [ConcurrencyLimit], which guards it. The number begins at that of the processors,
+/// and grows while that pays, like the window of TCP.
+///
+/// | each 100 ms; the first row that applies | the limit |
+/// |---|---|
+/// | calls take three times as long as with few ([CallTimes]) | shrinks by a tenth |
+/// | more of their programs are runnable than there are processors | shrinks by one |
+/// | it is not needed, or the function's calls or their programs use all processors | stays |
+/// | the heap would not hold more calls ([HeapShare]), or the machine more programs | stays |
+/// | calls end, but too few yet to show that more would not queue ([CallTimes#supported]) | stays |
+/// | no call has ended in the half second since they piled up, and all only wait | grows fourfold |
+/// | all only wait, and more of them have taken no longer | doubles; grows fourfold if they take under 100 ms |
+/// | otherwise | grows by a quarter |
+///
+/// A full heap halves it. It also grows, ever more rarely, while no call ends, because they may wait for each other.
+final class LimitEstimate {
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
+
+    /// Calls that download something show only after this time what they need.
+    private static final long CAUTION_NANOS = MILLISECONDS.toNanos(500);
+
+    /// Calls that arrive with this gap, and find at most so many waiting, are no batch.
+    private static final long STEADY_NANOS = MILLISECONDS.toNanos(2);
+
+    /// The same while nothing is known of a function: a loop that reads a file for each call is quicker.
+    private static final long FIRST_STEADY_NANOS = MILLISECONDS.toNanos(50);
+
+    private static final int STEADY_WAITING_MAX = 4;
+
+    private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
+    private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
+    private static final int PATIENCE_DOUBLINGS_MAX = 6;
+    private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
+
+    private final boolean pooled;
+    private HeapShare heap;
+    private CallTimes times = new CallTimes();
+
+    private int processors;
+    private int calls;
+    private int callsBeforeTrial;
+
+    private LimitReason reason = LimitReason.GROWS;
+
+    private boolean hasPrograms;
+    private volatile boolean hadFullHeap;
+    private boolean gotError;
+
+    private int running;
+    private int begun;
+
+    private boolean hasEnds;
+    private int stalls;
+
+    // Since the last adjustment.
+    private int peak;
+    private boolean hadArrivals;
+    private boolean hadProcessor;
+    private boolean computed;
+
+    private long ticked;
+    private long adjusted;
+    private long raised;
+    private long reached;
+    private long renewed;
+    private long piledUp;
+    private long stepped;
+    private long arrived;
+    private long progressed;
+    private long lastEnd;
+
+    LimitEstimate(boolean pooled) {
+        this.pooled = pooled;
+        this.heap = new HeapShare(pooled);
+    }
+
+    // ---- the events of a call
+
+    /// Records a call that finds no room.
+    ///
+    /// @return the time since the call before it
+    long arrived(long now) {
+        long gap = now - arrived;
+        arrived = now;
+        return gap;
+    }
+
+    /// @param isNew whether the call has not waited
+    void granted(boolean isNew, long now) {
+        running++;
+        hadArrivals |= isNew;
+        arrived = isNew ? now : arrived;
+        if (running > calls && isSteady(now)) {
+            calls++;
+            stepped = now;
+        }
+    }
+
+    /// Returns how many calls are in the function now.
+    int began() {
+        peak = Math.max(peak, ++begun);
+        return begun;
+    }
+
+    /// Records that a call has given its place back before it began.
+    void withdrawn() {
+        running--;
+    }
+
+    /// @param beside the result of its [#began]
+    void ended(long nanos, int beside, long now) {
+        running--;
+        begun--;
+        times.add(nanos, beside);
+        hasEnds = true;
+        stalls = 0;
+        progressed = now;
+        lastEnd = now;
+        if (times.hasQueued()) { // so that the next batch does not begin with the overshoot of this one
+            calls = Math.min(calls, Math.max(times.supported(), Math.max(processors, 2 * (running + 1))));
+        }
+    }
+
+    // ---- who may start
+
+    boolean hasRoom() {
+        return running < calls;
+    }
+
+    int room(int nodeProcessors) {
+        return Math.max(0, (calls == 0 ? nodeProcessors : calls) - running);
+    }
+
+    /// Whether only a queue outside the node speaks against some more calls.
+    boolean onlyQueues(int more) {
+        return times.hasQueued() && !hadFullHeap && !hasPrograms && heap.fitting() > running + more;
+    }
+
+    /// Whether a call starts although there is no room.
+    boolean letsPass(Ticket<?> ticket, long now) {
+        return !hadFullHeap
+                && (ticket.passesLimit
+                        || (running < heap.barelyFitting() && isUrgent(ticket, now))
+                        || (ticket.function.waiting <= STEADY_WAITING_MAX
+                                && !ticket.function.computes()
+                                && isSteady(now)));
+    }
+
+    private boolean isSteady(long now) {
+        boolean isKnown = times.longest() > 0 || now - piledUp >= CAUTION_NANOS;
+        return reason == LimitReason.GROWS
+                && !hasPrograms
+                && now - stepped >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
+    }
+
+    /// That calls queue elsewhere must show in this batch, because they may ask another service than the last one.
+    private boolean isUrgent(Ticket<?> ticket, long now) {
+        boolean hasReason = (times.hasQueued() && hasEnds) || hasPrograms || heap.isTheirs();
+        return ticket.isUrgent(hasReason ? times.longest() : 0, now);
+    }
+
+    // ---- adjusting
+
+    /// Prepares for [#tick]s, because calls arrive.
+    void watch(int nodeProcessors, long usedHeap, long now) {
+        processors = nodeProcessors;
+        if (calls == 0 || now - reached >= FORGOTTEN_NANOS) {
+            forget(now);
+        }
+        renew(usedHeap, now);
+        ticked = adjusted = raised = arrived = stepped = progressed = now;
+    }
+
+    private void forget(long now) {
+        calls = Math.max(processors, 2 * running);
+        times = new CallTimes();
+        reason = LimitReason.GROWS;
+        heap = new HeapShare(pooled);
+        gotError = hadFullHeap = false;
+        reached = now;
+    }
+
+    /// Forgets the times of earlier calls.
+    void forgetTimes() {
+        times = new CallTimes();
+        hasEnds = false;
+    }
+
+    /// The garbage of an earlier batch of large calls must not count as the application's.
+    private void renew(long usedHeap, long now) {
+        if (reason != LimitReason.HEAP) {
+            heap.renew(usedHeap);
+        }
+        hasEnds = false;
+        renewed = piledUp = lastEnd = now;
+    }
+
+    /// Adjusts the limit if that is due.
+    ///
+    /// @param othersCompute whether calls of other functions have computed, and so may be what fills the heap
+    /// @return false if no call runs or waits, so that it needs no further ticks
+    boolean tick(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
+        function.countCrowding(now - ticked, processors);
+        ticked = now;
+        computed |= function.load > 0;
+        hadProcessor |= function.load < processors * Ticket.PROCESSOR;
+        if (now - adjusted < PERIOD_NANOS) {
+            return true;
+        }
+        if (running == 0 && peak == 0 && function.waiting == 0) {
+            return false;
+        }
+        if (function.limit.applies()) {
+            adjust(function, readings, othersCompute, now);
+        }
+
+        adjusted = now;
+        peak = begun;
+        hadArrivals = hadProcessor = computed = false;
+        return true;
+    }
+
+    private void adjust(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
+        boolean isReached = Math.max(peak, running) >= calls;
+        Readings.HeapBytes bytes = readings.heap();
+        if (isReached || function.waiting > 0) {
+            reached = renewed = now;
+        } else if (now - reached >= FORGOTTEN_NANOS) {
+            forget(now);
+            renew(bytes.used(), now);
+        } else if (now - renewed >= PATIENCE_NANOS || now - Math.max(arrived, reached) >= CAUTION_NANOS) {
+            renew(bytes.used(), now);
+        }
+        if (othersCompute && !function.computes()) {
+            heap.renew(bytes.used());
+        }
+        heap.read(bytes, peak);
+        calls = Math.max(1, calls - heap.judge(peak, now));
+
+        if (!shrinks(isReached, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
+            reason = grow(function, readings, now);
+        } else if (!isReached && function.waiting > 0) {
+            calls = Math.min(
+                    calls,
+                    Math.max(Math.max(processors, heap.peak()), heap.fitting())); // the heap may show a growth late
+        }
+
+        if (2 * begun <= running) {
+            piledUp = now; // their arguments are still being decoded
+        }
+        if (!isReached) {
+            progressed = now;
+        } else if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.recent()) {
+            stalls = Math.min(stalls + 1, PATIENCE_DOUBLINGS_MAX);
+            boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
+            raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
+        }
+    }
+
+    /// Calls that arrive one by one get twice the room that they use.
+    private boolean isNeeded() {
+        return Math.max(peak, running) >= calls || (hadArrivals && 2 * peak > calls);
+    }
+
+    boolean mayGrow() {
+        return (hadProcessor || reason != LimitReason.PROCESSORS) && isNeeded();
+    }
+
+    /// @return whether the calls queue elsewhere, so that the limit must not grow
+    private boolean shrinks(boolean isReached, long now) {
+        CallTimes.Verdict verdict = times.judge();
+        if (verdict == CallTimes.Verdict.SLOW_ANYWAY && !hadFullHeap) {
+            calls = Math.max(calls, Math.min(callsBeforeTrial, 2 * calls));
+        }
+        if (verdict == CallTimes.Verdict.USUAL || verdict == CallTimes.Verdict.SLOW_ANYWAY) {
+            callsBeforeTrial = calls;
+            return false;
+        }
+        if (calls <= processors || now - progressed > Math.max(PERIOD_NANOS, times.longest())) { // a queue would move
+            times.acceptSlow();
+            return false;
+        }
+        if (isReached) {
+            calls = Math.min(
+                    calls, Math.max(Math.max(processors, times.trialLimit()), calls - Math.ceilDiv(calls, 10)));
+            reason = LimitReason.QUEUES_ELSEWHERE;
+        }
+        return isReached;
+    }
+
+    private LimitReason grow(FunctionProfile function, Readings readings, long now) {
+        int fitting = heap.fitting();
+        if (gotError && now - raised < FULL_HEAP_PAUSE_NANOS + Math.min(times.recent(), PATIENCE_NANOS)) {
+            return LimitReason.FULL_HEAP;
+        }
+        if (!hadProcessor) {
+            return LimitReason.PROCESSORS;
+        }
+        if (fitting <= calls) {
+            calls += gotError || peak != calls ? 0 : heap.tryMore(calls, now);
+            return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.HEAP;
+        }
+        Readings.Programs programs = readings.programsOf(function);
+        hasPrograms = programs != Readings.Programs.NONE;
+        if (programs == Readings.Programs.EXCEED_PROCESSORS) {
+            calls -= calls > processors && running <= calls ? 1 : 0;
+            return LimitReason.PROGRAMS;
+        }
+        if (programs == Readings.Programs.USE_ALL_PROCESSORS && calls >= processors) {
+            return LimitReason.PROGRAMS;
+        }
+        if (programs == Readings.Programs.USE_ALL_MEMORY) {
+            return LimitReason.PROGRAM_MEMORY;
+        }
+        long leap = Math.min((long) factor(now) * calls, heap.surelyFitting());
+        int most = function.waiting > STEADY_WAITING_MAX && times.expectsEnds(now - lastEnd)
+                ? Math.min(fitting, times.supported())
+                : fitting;
+        if (most > calls) {
+            raise((int) Math.min(most, Math.max(leap, calls + 1L + calls / 4)), now);
+        }
+        return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.GROWS;
+    }
+
+    private int factor(long now) {
+        if (computed || hadFullHeap || hasPrograms) {
+            return 1;
+        }
+        if (!hasEnds) {
+            return now - piledUp >= CAUTION_NANOS ? 4 : 1;
+        }
+        return !times.isFlat() ? 1 : times.recent() <= PERIOD_NANOS ? 4 : 2;
+    }
+
+    private void raise(int to, long now) {
+        calls = to;
+        raised = progressed = now;
+    }
+
+    /// Halves the limit, because the heap was full while some calls ran.
+    ///
+    /// @param isLikelyCause whether one of them got the error
+    int halve(int ran, boolean isLikelyCause, long now) {
+        gotError |= isLikelyCause;
+        hadFullHeap = true;
+        reason = LimitReason.FULL_HEAP;
+        calls = Math.max(1, ran / 2);
+        heap.overflowedWith(ran);
+        reached = raised = progressed = now;
+        return calls;
+    }
+
+    // ---- reading
+
+    int begun() {
+        return begun;
+    }
+
+    int processors() {
+        return processors;
+    }
+
+    /// Thread-safe.
+    boolean hadFullHeap() {
+        return hadFullHeap;
+    }
+
+    Optional<ConcurrencyLimit.Reached> reached() {
+        return hasRoom() || reason == LimitReason.PROCESSORS
+                ? Optional.empty()
+                : Optional.of(new ConcurrencyLimit.Reached(calls, reason.describe(heap, times)));
+    }
+}
