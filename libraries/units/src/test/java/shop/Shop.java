@@ -173,16 +173,17 @@ public final class Shop {
         }
     }
 
-    /// Leaves threads that end when a file appears.
+    /// Leaves a thread that runs while a file exists.
     @DistributedFunction
-    public static void leaveThreads(String file) {
+    public static void leaveThread(String file, boolean isVirtual) {
         Runnable wait = () -> {
-            while (!Files.exists(Path.of(file))) {
+            while (Files.exists(Path.of(file))) {
                 LockSupport.parkNanos(10_000_000);
             }
         };
-        Thread.ofPlatform().daemon().name("forgotten platform thread").start(wait);
-        Thread.ofVirtual().name("forgotten virtual thread").start(wait);
+        (isVirtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon())
+                .name("forgotten")
+                .start(wait);
     }
 
     /// As libraries of cryptography bring one.

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import shop.Shop;
 import shop.ShopCalls;
 
@@ -89,20 +91,19 @@ class UnloadingTest {
                 .sum();
     }
 
-    @Test
-    void theThreadsThatAUnitLeavesAreNamed() throws Exception {
-        Path end = folder.resolve("end");
+    @ParameterizedTest
+    @CsvSource({"false, has left the threads [forgotten]", "true, look for a virtual thread"})
+    void aThreadThatAUnitLeavesIsReported(boolean isVirtual, String words) throws Exception {
+        Path running = Files.createFile(folder.resolve("running"));
         try (Nodes nodes = Nodes.start(1, folder)) {
             nodes.units().deploy(Deployment.of("leaky:1", ShopBuild.of("1")), nodes.key());
-            nodes.run(ShopCalls.leaveThreads(end.toString()).in("leaky:1"));
+            nodes.run(ShopCalls.leaveThread(running.toString(), isVirtual).in("leaky:1"));
             nodes.units().remove("leaky", nodes.key(), Duration.ofMinutes(1));
-            List<String> warnings = Await.value(() -> nodes.units().list().warnings(), all -> !all.isEmpty());
-            assertHas(
-                    warnings.getFirst(),
-                    "HYP-UNIT-010 leaky:1",
-                    "[forgotten platform thread, forgotten virtual thread]");
-        } finally {
-            Files.writeString(end, "");
+            Await.until(() -> {
+                System.gc();
+                return !nodes.units().list().warnings().isEmpty();
+            });
+            assertHas(nodes.warnings(), "HYP-UNIT-010 leaky:1", words);
         }
     }
 

@@ -92,7 +92,7 @@ final class Unloading {
         if (warning.isEmpty() && collections() - COLLECTIONS >= collectionsAtEnd) {
             isWarningOfMemory = true;
             warn(
-                    "is still in memory after several collections; look for a shutdown hook, a ThreadLocal or a registration that closeAtEnd should undo");
+                    "is still in memory after several collections; look for a virtual thread, a shutdown hook, a ThreadLocal or a registration that closeAtEnd should undo");
         }
         return false;
     }
