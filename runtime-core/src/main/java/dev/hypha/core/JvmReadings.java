@@ -21,6 +21,7 @@ final class JvmReadings {
             List.of("java.io.", "java.net.", "sun.nio.", "java.lang.Process");
 
     private volatile @Nullable VirtualThreadSchedulerMXBean scheduler;
+    private volatile @Nullable ThreadMXBean threads;
     private volatile Map<String, Thread> carriers = Map.of();
 
     private JvmReadings() {}
@@ -30,6 +31,16 @@ final class JvmReadings {
         if (known == null) {
             known = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
             scheduler = known;
+        }
+        return known;
+    }
+
+    /// The factory searches for it each time.
+    private ThreadMXBean threads() {
+        @Nullable ThreadMXBean known = threads;
+        if (known == null) {
+            known = ManagementFactory.getThreadMXBean();
+            threads = known;
         }
         return known;
     }
@@ -59,9 +70,7 @@ final class JvmReadings {
     /// in native code, as it would otherwise have to stop for that.
     private boolean waitsInSystem(Thread thread) {
         @Nullable Thread platform = thread.isVirtual() ? carrierOf(thread) : thread;
-        @Nullable
-        ThreadInfo info =
-                platform == null ? null : ManagementFactory.getThreadMXBean().getThreadInfo(platform.threadId());
+        @Nullable ThreadInfo info = platform == null ? null : threads().getThreadInfo(platform.threadId());
         if (info == null || !info.isInNative()) {
             return false;
         }
@@ -91,7 +100,7 @@ final class JvmReadings {
     ///
     /// @return -1 if the JVM does not measure it
     long processorNanosOfCarriers() {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        ThreadMXBean threads = threads();
         if (!threads.isThreadCpuTimeSupported() || !threads.isThreadCpuTimeEnabled()) {
             return -1;
         }

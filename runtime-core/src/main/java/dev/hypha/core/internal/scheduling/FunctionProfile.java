@@ -37,6 +37,7 @@ public final class FunctionProfile {
 
     // Kept by the ProcessorQueue.
     int load;
+    int active;
 
     volatile int waiting;
     int exempt;

@@ -13,6 +13,7 @@ final class HeapShare {
     private static final double SHARE = 0.55;
 
     private static final double SHARE_WITH_GARBAGE = 0.65;
+    private static final double SHARE_ONCE = 0.9;
     private static final double SHARE_MAX = 0.95;
     private static final double SHARE_OF_REPEATS = 0.7;
     private static final long TRIAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -79,6 +80,11 @@ final class HeapShare {
         int fitting = fitting(SHARE, usedBefore, heap.used());
         // New threads may still be building their values.
         return pooled ? (int) ((long) fitting * callsOfLastReading / Math.max(1, calls)) : fitting;
+    }
+
+    /// How many fit if they allocate little more, even if none of the new objects is garbage.
+    int fittingOnce() {
+        return fitting(SHARE_ONCE, liveBefore, heap.used());
     }
 
     /// With more than these, the heap would be full.

@@ -35,12 +35,18 @@ final class LimitEstimate {
 
     private static final int STEADY_WAITING_MAX = 4;
 
+    /// A further pooled thread builds and keeps its own values, so it must gain this part of the processors.
+    private static final double POOLED_IDLE_MIN = 0.1;
+
+    private static final int AVERAGED_TICKS = 16;
+
     private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
     private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
     private static final int PATIENCE_DOUBLINGS_MAX = 6;
     private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
 
     private final boolean pooled;
+    private final BarrierTrial barrier = new BarrierTrial();
     private HeapShare heap;
     private CallTimes times = new CallTimes();
 
@@ -59,6 +65,9 @@ final class LimitEstimate {
 
     private boolean hasEnds;
     private int stalls;
+
+    /// The part of the processors that the calls have recently left unused at the limit.
+    private double idleShare;
 
     // Since the last adjustment.
     private int peak;
@@ -96,6 +105,7 @@ final class LimitEstimate {
     /// @param isNew whether the call has not waited
     void granted(boolean isNew, long now) {
         running++;
+        barrier.granted();
         hadArrivals |= isNew;
         arrived = isNew ? now : arrived;
         if (running > calls && isSteady(now)) {
@@ -120,6 +130,7 @@ final class LimitEstimate {
         running--;
         begun--;
         times.add(nanos, beside);
+        calls = Math.max(calls, barrier.ended(nanos, beside));
         hasEnds = true;
         stalls = 0;
         progressed = now;
@@ -148,6 +159,7 @@ final class LimitEstimate {
     boolean letsPass(Ticket<?> ticket, long now) {
         return !hadFullHeap
                 && (ticket.passesLimit
+                        || barrier.needsCalls()
                         || (running < heap.barelyFitting() && isUrgent(ticket, now))
                         || (ticket.function.waiting <= STEADY_WAITING_MAX
                                 && !ticket.function.computes()
@@ -164,7 +176,7 @@ final class LimitEstimate {
     /// That calls queue elsewhere must show in this batch, because they may ask another service than the last one.
     private boolean isUrgent(Ticket<?> ticket, long now) {
         boolean hasReason = (times.hasQueued() && hasEnds) || hasPrograms || heap.isTheirs();
-        return ticket.isUrgent(hasReason ? times.longest() : 0, now);
+        return ticket.isUrgent(times.recent(), hasReason ? times.longest() : 0, now);
     }
 
     // ---- adjusting
@@ -200,6 +212,7 @@ final class LimitEstimate {
             heap.renew(usedHeap);
         }
         hasEnds = false;
+        barrier.reset();
         renewed = piledUp = lastEnd = now;
     }
 
@@ -212,6 +225,9 @@ final class LimitEstimate {
         ticked = now;
         computed |= function.load > 0;
         hadProcessor |= function.load < processors * Ticket.PROCESSOR;
+        if (!hasRoom()) {
+            idleShare += (Math.max(0, 1 - (double) function.active / processors) - idleShare) / AVERAGED_TICKS;
+        }
         if (now - adjusted < PERIOD_NANOS) {
             return true;
         }
@@ -242,7 +258,8 @@ final class LimitEstimate {
         if (othersCompute && !function.computes()) {
             heap.renew(bytes.used());
         }
-        heap.read(bytes, peak);
+        heap.read(
+                bytes, barrier.hasBegun() ? Math.min(peak, calls) : peak); // its peak would make later calls look small
         calls = Math.max(1, calls - heap.judge(peak, now));
 
         if (!shrinks(isReached, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
@@ -258,7 +275,18 @@ final class LimitEstimate {
         }
         if (!isReached) {
             progressed = now;
-        } else if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.recent()) {
+        } else {
+            growIfStalled(function.waiting, now);
+        }
+    }
+
+    /// Starts more calls while none ends, because they may wait for each other.
+    private void growIfStalled(int waiting, long now) {
+        long overdue = now - progressed - 2 * times.recent();
+        if (overdue >= BarrierTrial.SILENCE_NANOS && reason == LimitReason.HEAP && !pooled && !hasPrograms) {
+            barrier.beginIfAllFit(running, waiting, heap);
+        }
+        if (overdue >= PATIENCE_NANOS << stalls) {
             stalls = Math.min(stalls + 1, PATIENCE_DOUBLINGS_MAX);
             boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
             raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
@@ -301,7 +329,7 @@ final class LimitEstimate {
         if (gotError && now - raised < FULL_HEAP_PAUSE_NANOS + Math.min(times.recent(), PATIENCE_NANOS)) {
             return LimitReason.FULL_HEAP;
         }
-        if (!hadProcessor) {
+        if (!hadProcessor || (pooled && computed && idleShare < POOLED_IDLE_MIN)) {
             return LimitReason.PROCESSORS;
         }
         if (fitting <= calls) {
@@ -353,6 +381,7 @@ final class LimitEstimate {
         hadFullHeap = true;
         reason = LimitReason.FULL_HEAP;
         calls = Math.max(1, ran / 2);
+        barrier.reset();
         heap.overflowedWith(ran);
         reached = raised = progressed = now;
         return calls;

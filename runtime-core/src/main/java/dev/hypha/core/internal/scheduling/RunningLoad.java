@@ -55,6 +55,7 @@ final class RunningLoad {
         }
         if (part.kind != Kind.BACKGROUND) {
             ticket.function.load += weight;
+            ticket.function.active += part.active ? sign : 0;
             ofPulled += ticket.terms.pulled() ? weight : 0;
         }
 

@@ -10,8 +10,9 @@ public final class Ticket<C> {
     /// The weight of a call that uses one processor.
     static final int PROCESSOR = 4;
 
-    /// A call with less time than this never waits for the limit of its function.
-    private static final long URGENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /// A call with less time than this never waits for the limit of its function: the node would learn nothing
+    /// in the part of it that can be spared.
+    private static final long URGENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /// What decides a call's turn.
     ///
@@ -107,9 +108,10 @@ public final class Ticket<C> {
 
     /// Whether a longer wait could make the call miss its deadline.
     ///
+    /// @param recent the time of the last calls, or 0
     /// @param longest the time of the longest call, if more calls are known to do harm; else 0
-    boolean isUrgent(long longest, long now) {
-        long spare = longest == 0 ? time / 20 : Math.min(time / 3, time - 3 * longest);
+    boolean isUrgent(long recent, long longest, long now) {
+        long spare = longest == 0 ? Math.min(time / 20, (time - recent) / 4) : Math.min(time / 3, time - 3 * longest);
         return time != 0 && (time <= URGENT_NANOS || now - arrived >= spare);
     }
 

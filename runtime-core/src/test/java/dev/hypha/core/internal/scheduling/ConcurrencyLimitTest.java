@@ -145,13 +145,79 @@ class ConcurrencyLimitTest {
         atMost(1_000, function.lastEnd);
     }
 
+    @ParameterizedTest
+    @CsvSource({"20, 36", "200, 4"})
+    void callsThatWaitForEachOtherGetMoreThanTheirShareOfTheHeap(int calls, int megabytes) {
+        for (int time : new int[] {5_000, 100}) {
+            int begun = worker.millis;
+            function.mostAtOnce = 0;
+            worker.spawn(
+                    function,
+                    calls,
+                    new Allocates(megabytes),
+                    new WaitsUntil(() -> function.mostAtOnce == calls),
+                    new Waits(10));
+            worker.finish();
+
+            atMost(begun + time, function.lastEnd);
+        }
+    }
+
     @Test
-    void callsThatWaitForEachOtherGetMoreThanTheirShareOfTheHeapAtLast() {
+    void someCallsOfABatchThatDoesNotFitMeetAtLast() {
         worker.spawn(
-                function, 20, new Allocates(36), new Computes(50), new WaitsUntil(() -> function.mostAtOnce == 20));
+                function, 50, new Allocates(36), new Computes(50), new WaitsUntil(() -> function.mostAtOnce >= 20));
         worker.finish();
 
         atMost(600_000, function.lastEnd);
+    }
+
+    @Test
+    void callsThatOnlySeemedToWaitForEachOtherLeaveNoHigherLimit() {
+        worker.spawn(function, 22, new Allocates(36), new Waits(8_000));
+        worker.finish();
+        worker.mostMegabytes = 0;
+        worker.spawn(function, 100, new Allocates(36), new Waits(8_000));
+        worker.finish();
+
+        atMost(730, worker.mostMegabytes);
+    }
+
+    @Test
+    void aCallThatIsKnownToNeedNearlyAllOfItsTimeMeetsItsDeadline() {
+        worker.spawn(function, 1, new Waits(19_800));
+        worker.finish();
+        worker.pass(1_000);
+        int begun = worker.millis;
+        worker.options = ticket -> ticket.dueAt(worker.now() + TimeUnit.SECONDS.toNanos(20), worker.now());
+        worker.spawn(function, 500, new Waits(19_800));
+        worker.finish();
+
+        atMost(begun + 20_000, function.lastEnd);
+    }
+
+    @Test
+    void rareWaitsMakeNoFurtherPooledThread() {
+        Function pooled = new Function(true);
+        pooled.profile.expectComputing();
+        for (int i = 0; i < 10; i++) {
+            worker.spawn(pooled, 100, new Computes(13));
+            worker.spawn(pooled, 1, new Waits(25));
+        }
+        worker.finish();
+
+        assertEquals(2, pooled.mostAtOnce);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {17, 43, 170})
+    void pooledCallsThatAlsoWaitUseAllProcessors(int wait) {
+        Function pooled = new Function(true);
+        pooled.profile.expectComputing();
+        worker.spawn(pooled, 500, new Computes(50), new Waits(wait));
+        worker.finish();
+
+        atMost(1.25 * 500 * 50 / 2, pooled.lastEnd);
     }
 
     @Test
@@ -166,7 +232,7 @@ class ConcurrencyLimitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 1000", "2700, 3000", "300, 2500"})
+    @CsvSource({"100, 1000", "2990, 3000", "4700, 5000", "300, 3500"})
     void aFirstBurstMeetsItsDeadline(int time, int within) {
         worker.spawn(function, 3, new Waits(20));
         worker.spawn(function, 2, new Waits(500));
@@ -252,11 +318,11 @@ class ConcurrencyLimitTest {
             worker.finish();
             worker.pass(500);
             int begun = worker.millis;
-            worker.options = ticket -> ticket.dueAt(worker.now() + TimeUnit.SECONDS.toNanos(3), worker.now());
-            worker.spawn(both, 2_000, new Waits(2_500));
+            worker.options = ticket -> ticket.dueAt(worker.now() + TimeUnit.SECONDS.toNanos(4), worker.now());
+            worker.spawn(both, 2_000, new Waits(3_500));
             worker.finish();
 
-            atMost(begun + 3_000, both.lastEnd);
+            atMost(begun + 4_000, both.lastEnd);
         }
     }
 
