@@ -8,12 +8,15 @@ import dev.hypha.core.internal.scheduling.ProgramLoad;
 import dev.hypha.core.internal.scheduling.ProgramOwners;
 import dev.hypha.core.internal.scheduling.Readings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -69,6 +72,16 @@ final class LimitReadings implements Readings {
     public Programs programsOf(FunctionProfile function) {
         @Nullable Verdict verdict = verdicts.get(function);
         return verdict == null ? Programs.NONE : verdict.programs;
+    }
+
+    @Override
+    public boolean shareBlocker(FunctionProfile function) {
+        Set<@Nullable Object> blockers = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Execution each : running(function::equals)) {
+            @Nullable Thread thread = each.thread();
+            blockers.add(thread == null ? null : LockSupport.getBlocker(thread));
+        }
+        return blockers.size() == 1 && !blockers.contains(null);
     }
 
     /// Finds out which of some functions wait for programs, and whether more fit, unless that was just done.

@@ -136,7 +136,7 @@ final class Processors {
     }
 
     private static boolean tryTurn(Execution call, FunctionProfile function) {
-        call.turn = function.tryTurn(System.nanoTime());
+        call.turn = function.tryTurn(call.deadlineNanos(), System.nanoTime());
         return call.turn != null;
     }
 

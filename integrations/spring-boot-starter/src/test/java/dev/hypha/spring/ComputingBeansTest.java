@@ -51,6 +51,12 @@ class ComputingBeansTest {
         }
 
         @DistributedFunction
+        void blocks() throws InterruptedException {
+            begun.incrementAndGet();
+            Thread.sleep(Duration.ofHours(1));
+        }
+
+        @DistributedFunction
         int twice(int number) {
             return 2 * number;
         }
@@ -102,6 +108,20 @@ class ComputingBeansTest {
             for (JoinHandle<Void> each : batch) {
                 each.join();
             }
+        });
+    }
+
+    @Test
+    void blockedCallsWaitForTheirLimitAndThenAllRun() {
+        application.run(context -> {
+            ClusterRuntime node = Apps.node(context);
+            List<JoinHandle<Void>> batch = IntStream.range(0, 2_000)
+                    .mapToObj(_ -> node.spawn(ComputingBeansTest_SpinnerCalls.blocks()))
+                    .toList();
+
+            Await.until(() -> !node.inspection().limits().isEmpty());
+            Await.until(() -> spinner.begun.get() == batch.size());
+            batch.forEach(JoinHandle::cancel);
         });
     }
 

@@ -164,6 +164,24 @@ class SchedulingTest extends WithWorkers {
     }
 
     @Test
+    void callsThatWaitForEachOtherAreAllClaimed() throws Exception {
+        startWorker("single");
+        int calls = 30;
+        CountDownLatch all = new CountDownLatch(calls);
+        for (int i = 0; i < calls; i++) {
+            scripts.define("c" + i, () -> {
+                all.countDown();
+                all.await();
+                return "met";
+            });
+            durable.submit("c" + i, once("c" + i));
+        }
+        for (int i = 0; i < calls; i++) {
+            assertEquals("met", join("c" + i));
+        }
+    }
+
+    @Test
     void pooledCallsShareAThreadAndKnowTheirOwnSteps() throws Exception {
         startWorker("pooled");
         Set<Thread> threads = ConcurrentHashMap.newKeySet();

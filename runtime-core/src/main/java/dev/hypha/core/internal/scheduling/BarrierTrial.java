@@ -2,25 +2,27 @@ package dev.hypha.core.internal.scheduling;
 
 import java.util.concurrent.TimeUnit;
 
-/// Tests whether the calls that have filled their [HeapShare] wait for the rest of their batch, as at a barrier: it
-/// lets that rest start if all of it fits. Once for each batch, because the caller may hold back many more calls. Not
+/// Starts the rest of a batch whose calls have filled their [HeapShare], and seem to wait for that rest at a latch or a
+/// barrier. Once until calls end, because they may as well wait for a resource, and more may keep arriving. Not
 /// thread-safe.
 final class BarrierTrial {
-    /// How long no call must have ended.
-    static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private int calls;
+    private boolean hasBegun;
     private int toStart;
 
-    void beginIfAllFit(int running, int waiting, HeapShare heap) {
-        if (!hasBegun() && waiting > 0 && running + waiting <= heap.fittingOnce()) {
-            calls = running + waiting;
+    /// @param room how many more calls the heap would just hold
+    /// @param silence for how long no call has ended
+    void beginIfDue(FunctionProfile function, int room, long silence, Readings readings) {
+        int waiting = function.waiting;
+        if (!hasBegun
+                && silence >= SILENCE_NANOS
+                && waiting > 0
+                && waiting <= room
+                && readings.shareBlocker(function)) {
+            hasBegun = true;
             toStart = waiting;
         }
-    }
-
-    boolean hasBegun() {
-        return calls > 0;
     }
 
     boolean needsCalls() {
@@ -31,16 +33,11 @@ final class BarrierTrial {
         toStart = Math.max(0, toStart - 1);
     }
 
-    /// Takes the end of a call. If the last one did not have to wait like the first ones, they have waited for it.
+    /// Takes the end of a call.
     ///
-    /// @param beside how many ran when it began
-    /// @return the number of calls that are proven to need each other, or 0
-    int ended(long nanos, int beside) {
+    /// @param isWithinLimit whether the others are within their limit again
+    void ended(boolean isWithinLimit) {
         toStart = 0;
-        return beside == calls && nanos < SILENCE_NANOS ? calls : 0;
-    }
-
-    void reset() {
-        calls = toStart = 0;
+        hasBegun &= !isWithinLimit;
     }
 }

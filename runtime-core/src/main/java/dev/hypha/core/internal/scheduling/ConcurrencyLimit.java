@@ -117,8 +117,8 @@ public final class ConcurrencyLimit {
 
     /// Gives a new call a turn without the queue's lock, if there is room. A few single calls also pass a batch that
     /// queues elsewhere, because they may be for another host or tenant.
-    synchronized @Nullable Turn tryTurn(boolean othersWait, long now) {
-        if (isWatched && !othersWait && estimate.hasRoom()) {
+    synchronized @Nullable Turn tryTurn(boolean othersWait, boolean isUrgent, long now) {
+        if (isWatched && !othersWait && (estimate.hasRoom() || (isUrgent && estimate.hasRoomForUrgent()))) {
             return turn(true, now);
         }
         boolean isSingle = estimate.arrived(now) >= SINGLE_NANOS;

@@ -84,8 +84,10 @@ public final class FunctionProfile {
     }
 
     /// Gives a new call a turn, if it need not wait.
-    public ConcurrencyLimit.@Nullable Turn tryTurn(long now) {
-        return limit.tryTurn(waiting > 0, now);
+    ///
+    /// @param deadline 0 for none
+    public ConcurrencyLimit.@Nullable Turn tryTurn(long deadline, long now) {
+        return limit.tryTurn(waiting > 0, deadline != 0 && deadline - now <= Ticket.URGENT_NANOS, now);
     }
 
     public boolean hasWaiting() {

@@ -13,7 +13,6 @@ final class HeapShare {
     private static final double SHARE = 0.55;
 
     private static final double SHARE_WITH_GARBAGE = 0.65;
-    private static final double SHARE_ONCE = 0.9;
     private static final double SHARE_MAX = 0.95;
     private static final double SHARE_OF_REPEATS = 0.7;
     private static final long TRIAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -82,9 +81,9 @@ final class HeapShare {
         return pooled ? (int) ((long) fitting * callsOfLastReading / Math.max(1, calls)) : fitting;
     }
 
-    /// How many fit if they allocate little more, even if none of the new objects is garbage.
-    int fittingOnce() {
-        return fitting(SHARE_ONCE, liveBefore, heap.used());
+    /// How many fit if they allocate no more, even if none of the new objects is garbage.
+    int fittingOnce(int running) {
+        return (int) ((long) fitting(SHARE_MAX, liveBefore, heap.used()) * running / Math.max(1, calls));
     }
 
     /// With more than these, the heap would be full.

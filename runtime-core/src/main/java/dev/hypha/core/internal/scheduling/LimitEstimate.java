@@ -130,7 +130,7 @@ final class LimitEstimate {
         running--;
         begun--;
         times.add(nanos, beside);
-        calls = Math.max(calls, barrier.ended(nanos, beside));
+        barrier.ended(hasRoom());
         hasEnds = true;
         stalls = 0;
         progressed = now;
@@ -155,12 +155,16 @@ final class LimitEstimate {
         return times.hasQueued() && !hadFullHeap && !hasPrograms && heap.fitting() > running + more;
     }
 
+    boolean hasRoomForUrgent() {
+        return !hadFullHeap && running < heap.barelyFitting();
+    }
+
     /// Whether a call starts although there is no room.
     boolean letsPass(Ticket<?> ticket, long now) {
         return !hadFullHeap
                 && (ticket.passesLimit
                         || barrier.needsCalls()
-                        || (running < heap.barelyFitting() && isUrgent(ticket, now))
+                        || (hasRoomForUrgent() && isUrgent(ticket, now))
                         || (ticket.function.waiting <= STEADY_WAITING_MAX
                                 && !ticket.function.computes()
                                 && isSteady(now)));
@@ -212,7 +216,6 @@ final class LimitEstimate {
             heap.renew(usedHeap);
         }
         hasEnds = false;
-        barrier.reset();
         renewed = piledUp = lastEnd = now;
     }
 
@@ -258,8 +261,7 @@ final class LimitEstimate {
         if (othersCompute && !function.computes()) {
             heap.renew(bytes.used());
         }
-        heap.read(
-                bytes, barrier.hasBegun() ? Math.min(peak, calls) : peak); // its peak would make later calls look small
+        heap.read(bytes, peak);
         calls = Math.max(1, calls - heap.judge(peak, now));
 
         if (!shrinks(isReached, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
@@ -276,17 +278,16 @@ final class LimitEstimate {
         if (!isReached) {
             progressed = now;
         } else {
-            growIfStalled(function.waiting, now);
+            growIfStalled(function, readings, now);
         }
     }
 
     /// Starts more calls while none ends, because they may wait for each other.
-    private void growIfStalled(int waiting, long now) {
-        long overdue = now - progressed - 2 * times.recent();
-        if (overdue >= BarrierTrial.SILENCE_NANOS && reason == LimitReason.HEAP && !pooled && !hasPrograms) {
-            barrier.beginIfAllFit(running, waiting, heap);
+    private void growIfStalled(FunctionProfile function, Readings readings, long now) {
+        if (reason == LimitReason.HEAP && !pooled) {
+            barrier.beginIfDue(function, heap.fittingOnce(running) - running, now - progressed, readings);
         }
-        if (overdue >= PATIENCE_NANOS << stalls) {
+        if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.recent()) {
             stalls = Math.min(stalls + 1, PATIENCE_DOUBLINGS_MAX);
             boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
             raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
@@ -381,7 +382,6 @@ final class LimitEstimate {
         hadFullHeap = true;
         reason = LimitReason.FULL_HEAP;
         calls = Math.max(1, ran / 2);
-        barrier.reset();
         heap.overflowedWith(ran);
         reached = raised = progressed = now;
         return calls;

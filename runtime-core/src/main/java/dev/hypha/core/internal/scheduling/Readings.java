@@ -25,4 +25,7 @@ public interface Readings {
     long usedHeap();
 
     Programs programsOf(FunctionProfile function);
+
+    /// Whether all running calls of a function are parked on the same object, and none works for the others.
+    boolean shareBlocker(FunctionProfile function);
 }

@@ -12,7 +12,7 @@ public final class Ticket<C> {
 
     /// A call with less time than this never waits for the limit of its function: the node would learn nothing
     /// in the part of it that can be spared.
-    private static final long URGENT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    static final long URGENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /// What decides a call's turn.
     ///

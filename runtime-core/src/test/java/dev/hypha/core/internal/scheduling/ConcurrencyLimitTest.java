@@ -148,7 +148,7 @@ class ConcurrencyLimitTest {
     @ParameterizedTest
     @CsvSource({"20, 36", "200, 4"})
     void callsThatWaitForEachOtherGetMoreThanTheirShareOfTheHeap(int calls, int megabytes) {
-        for (int time : new int[] {5_000, 100}) {
+        for (int batch = 0; batch < 3; batch++) {
             int begun = worker.millis;
             function.mostAtOnce = 0;
             worker.spawn(
@@ -156,10 +156,10 @@ class ConcurrencyLimitTest {
                     calls,
                     new Allocates(megabytes),
                     new WaitsUntil(() -> function.mostAtOnce == calls),
-                    new Waits(10));
+                    new Waits(4_000));
             worker.finish();
 
-            atMost(begun + time, function.lastEnd);
+            atMost(begun + 8_000, function.lastEnd);
         }
     }
 
@@ -173,14 +173,29 @@ class ConcurrencyLimitTest {
     }
 
     @Test
-    void callsThatOnlySeemedToWaitForEachOtherLeaveNoHigherLimit() {
-        worker.spawn(function, 22, new Allocates(36), new Waits(8_000));
-        worker.finish();
-        worker.mostMegabytes = 0;
-        worker.spawn(function, 100, new Allocates(36), new Waits(8_000));
+    void callsThatWaitForAServiceKeepRoomForWhatTheyAllocateLater() {
+        worker.spawn(function, 24, new Allocates(36), new Waits(6_000), new Allocates(18), new Waits(3_000));
         worker.finish();
 
-        atMost(730, worker.mostMegabytes);
+        atMost(950, worker.mostMegabytes);
+    }
+
+    @Test
+    void callsThatKeepArrivingBehindABlockedResourceDoNotFillTheHeap() {
+        for (int i = 0; i < 30; i++) {
+            worker.spawn(function, i == 0 ? 17 : 1, new Allocates(36), new WaitsUntil(() -> false));
+            worker.pass(i == 0 ? 4_000 : 200);
+        }
+
+        atMost(20, function.running);
+    }
+
+    @Test
+    void anUrgentCallGetsItsTurnWithoutTheQueue() {
+        worker.spawn(function, 2, new Waits(100));
+
+        assertNotNull(function.profile.tryTurn(TimeUnit.SECONDS.toNanos(1), 0));
+        assertNull(function.profile.tryTurn(TimeUnit.MINUTES.toNanos(1), 0));
     }
 
     @Test
@@ -274,8 +289,8 @@ class ConcurrencyLimitTest {
         worker.spawn(function, 3_000, new Queries(20));
         worker.pass(2_000);
 
-        assertNotNull(function.profile.tryTurn(worker.now()));
-        assertNull(function.profile.tryTurn(worker.now()));
+        assertNotNull(function.profile.tryTurn(0, worker.now()));
+        assertNull(function.profile.tryTurn(0, worker.now()));
     }
 
     @Test

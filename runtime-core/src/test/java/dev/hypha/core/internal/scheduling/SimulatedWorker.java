@@ -240,4 +240,11 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
         }
         return busy() >= processors ? Programs.USE_ALL_PROCESSORS : Programs.HAVE_ROOM;
     }
+
+    @Override
+    public boolean shareBlocker(FunctionProfile function) {
+        return running.stream()
+                .filter(each -> each.function.profile.equals(function))
+                .allMatch(each -> each.steps.peek() instanceof WaitsUntil);
+    }
 }
