@@ -29,6 +29,11 @@ public final class FunctionProfile {
     /// The first calls load classes, so the quickest of this many counts.
     private static final int FIRST_ROUNDS = 3;
 
+    /// One in so many calls may seem to compute only because its thread has stood still, as in a collection.
+    private static final int CALLS_PER_OUTLIER = 64;
+
+    private static final int OUTLIERS_MAX = 8;
+
     private static final int AVERAGED_CALLS = 8;
     private static final int MEAN_CALLS_MAX = 128;
     private static final int SAMPLES_IN_ROW_MAX = 25;
@@ -56,6 +61,11 @@ public final class FunctionProfile {
     private int lightRow;
     private long meanWork;
     private int meanCalls;
+
+    /// How many more calls must compute before their work after a wait counts as usual.
+    private int outliersLeft;
+
+    private long callsAtLastHeavy;
 
     /// The part of the calls that still compute at their first sample.
     private double stillComputing = 1;
@@ -161,7 +171,7 @@ public final class FunctionProfile {
 
     /// Learns from a call that waits for the first time, because it may not end for days.
     void beginsToWait(long used) {
-        if (isLight(used + workAfterWait, true)) {
+        if (isLight(used + workAfterWait(), true)) {
             light(used);
         }
     }
@@ -181,8 +191,15 @@ public final class FunctionProfile {
         if (isLight(used, 2 * used < now - began)) {
             light(used);
         } else {
-            lightRow = 0;
+            heavy();
         }
+    }
+
+    private void heavy() {
+        lightRow = 0;
+        long unmeasured = calls.sum() - callsAtLastHeavy;
+        callsAtLastHeavy += unmeasured;
+        outliersLeft = Math.clamp(outliersLeft - 1 + unmeasured / CALLS_PER_OUTLIER, 0, OUTLIERS_MAX);
     }
 
     private void light(long used) {
@@ -210,7 +227,7 @@ public final class FunctionProfile {
 
     /// The part of that work which a call does after it has waited, but at most the time of that wait.
     long workAfterWait() {
-        return workAfterWait;
+        return outliersLeft > 0 ? 0 : workAfterWait;
     }
 
     /// The mean work of many calls, which is steady enough to scale a cluster by.
