@@ -38,6 +38,13 @@ class HarmfulFunctionsTest {
         return assertInstanceOf(Outcome.Failed.class, handle.outcome()).failure();
     }
 
+    /// The worker connects to the other node when its membership has found it.
+    private static void awaitConnectionBack(ClusterRuntime other) throws InterruptedException {
+        while (other.spawn(HarmfulCalls.fetch("other", 1).on(WORKER)).join().startsWith("HYP-PLACE-001")) {
+            Thread.onSpinWait();
+        }
+    }
+
     @Test
     @Provokes("OutOfMemoryError")
     void aWorkerGoesOnAfterItsMemoryHasRunOut() throws Exception {
@@ -49,6 +56,7 @@ class HarmfulFunctionsTest {
                         .start()) {
             Await.until(() ->
                     other.explain(HarmfulCalls.fillHeap().on(WORKER)).chosen().isPresent());
+            awaitConnectionBack(other); // a full heap during the first one may rightly end the worker
             for (int i = 0; i < 3; i++) {
                 assertTrue(
                         failure(other.spawn(HarmfulCalls.fillHeap().on(WORKER))).mayHaveRun());
@@ -58,9 +66,7 @@ class HarmfulFunctionsTest {
             Await.until(() -> reporting.progress().done() == 1);
             reporting.cancel();
 
-            while (other.spawn(HarmfulCalls.fetch("other", 1).on(WORKER)).join().startsWith("HYP-PLACE-001")) {
-                Thread.onSpinWait(); // the worker connects to the other node when its membership has found it
-            }
+            awaitConnectionBack(other);
             for (int megabytes : List.of(45, 60)) { // too large for the heap, and for a buffer
                 String outcome = other.spawn(
                                 HarmfulCalls.fetch("other", megabytes << 20).on(WORKER))

@@ -14,6 +14,7 @@ import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.ProcessorLoad;
 import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.UnusableClasses;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
@@ -145,5 +146,18 @@ class UnusableClassTest {
         for (String name : FailureClasses.NAMES) {
             assertEquals(name, Class.forName(name).getNestHost().getName());
         }
+    }
+
+    @Test
+    void aLambdaThatCouldNotBeLinkedMakesItsClassUnusableUnlessItIsTheApplications() {
+        String netty = "hypha.shaded.io.netty.bootstrap.Bootstrap";
+        assertEquals(Optional.of(netty), UnusableClasses.in(unlinkedIn(netty)));
+        assertEquals(Optional.empty(), UnusableClasses.in(unlinkedIn("shop.Orders")));
+    }
+
+    private static Error unlinkedIn(String name) {
+        Error repeated = new BootstrapMethodError("bootstrap method initialization exception");
+        repeated.setStackTrace(new StackTraceElement[] {new StackTraceElement(name, "connect", null, 1)});
+        return repeated;
     }
 }

@@ -1,14 +1,18 @@
 package dev.hypha.spi.internal;
 
 import dev.hypha.CallFailedException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Recognizes a class whose initializer has run out of memory. The JVM never runs an initializer twice, so each later
-/// use throws a `NoClassDefFoundError`, and only a restart helps.
+/// use throws a `NoClassDefFoundError`, and only a restart helps. Nor does it link a lambda twice.
 public final class UnusableClasses {
     private static final String PREFIX = "Could not initialize class ";
     private static final int CAUSES_MAX = 16;
+
+    /// In other code, a lambda may fail to link because of a bug.
+    private static final List<String> LINKABLE = List.of("dev.hypha.", "hypha.shaded.", "java.");
 
     private UnusableClasses() {}
 
@@ -29,8 +33,22 @@ public final class UnusableClasses {
                 if (message.startsWith(PREFIX) && lackedMemory(each.getCause()) && !isFromAnotherCall(thrown, i)) {
                     return Optional.of(message.substring(PREFIX.length()));
                 }
+            } else if (each instanceof BootstrapMethodError
+                    && each.getCause() == null
+                    && !isFromAnotherCall(thrown, i)) {
+                return withUnlinkedLambda(each.getStackTrace());
             }
             each = each.getCause();
+        }
+        return Optional.empty();
+    }
+
+    /// The JVM repeats the error at the lambda's place, without its cause. Uses no lambda itself.
+    private static Optional<String> withUnlinkedLambda(StackTraceElement[] stack) {
+        for (String prefix : LINKABLE) {
+            if (stack.length > 0 && stack[0].getClassName().startsWith(prefix)) {
+                return Optional.of(stack[0].getClassName());
+            }
         }
         return Optional.empty();
     }
