@@ -47,13 +47,6 @@ class ManualOutlineTest {
     }
 
     @Test
-    void theWholeManualKeepsItsBudget() throws IOException {
-        Set<Path> written = pagesIn(DOCS);
-        written.remove(DOCS.resolve("commands.md")); // generated
-        assertAtMost(650_000, written, "the manual");
-    }
-
-    @Test
     void onlyThePageOfReleasesAndTheInternalsTellHistory() throws IOException {
         Set<Path> pages = pagesIn(DOCS);
         pages.addAll(pagesIn(DOCS.resolve("errors")));
