@@ -159,6 +159,25 @@ public interface JoinScope<R> extends AutoCloseable {
         throw new UnsupportedOperationException(getClass().getName() + " has no deadline; use Call.within");
     }
 
+    /// Lets [#close] return as soon as each call has an outcome, for an answer that must be in time.
+    ///
+    /// ```java
+    /// try (JoinScope<Quote> scope = runtime.<Quote>scope(8).within(Duration.ofSeconds(1)).waitOnlyForOutcomes()) {
+    ///     quotes = scope.outcomes(callsBySupplier);
+    /// }
+    /// ```
+    ///
+    /// A function that runs on after its deadline, and a nested call whose parent has returned, are still asked to
+    /// stop. But they may have effects after the block, so they must not use what the block releases. A call that
+    /// [#close] itself cancels has its outcome only when its function has ended or is abandoned.
+    ///
+    /// @return this scope
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default JoinScope<R> waitOnlyForOutcomes() {
+        throw new UnsupportedOperationException(getClass().getName() + " has only one way to close");
+    }
+
     /// Limits how often calls of this scope start, for a service with a quota. Must be called before the first
     /// call is spawned.
     ///
@@ -238,7 +257,7 @@ public interface JoinScope<R> extends AutoCloseable {
     void cancel();
 
     /// Cancels what is unfinished, and waits until every call has ended or is reported as abandoned. That includes
-    /// nested calls, and functions that still run after their deadline.
+    /// nested calls, and functions that still run after their deadline, unless [#waitOnlyForOutcomes] was called.
     ///
     /// An interrupt does not cut the wait short; it is set again at the end.
     @Override

@@ -1,9 +1,11 @@
 package dev.hypha.core;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.JoinHandle;
+import dev.hypha.JoinScope;
 import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
@@ -42,6 +44,23 @@ class WarningsTest {
         Probe.named(probe).mark("started");
         Probe.named(probe).awaitOpen();
         throw new IllegalStateException(probe);
+    }
+
+    /// Returns while a nested call runs on, which cleans up until the test opens the probe.
+    @DistributedFunction
+    static void leavesAStubbornChild(String probe) throws InterruptedException {
+        var _ = TaskContext.current().runtime().spawn(WarningsTestCalls.outlasts(probe));
+        Probe.named(probe).await("started", 1);
+    }
+
+    @DistributedFunction
+    static void outlasts(String probe) throws InterruptedException {
+        Probe.named(probe).mark("started");
+        try {
+            Thread.sleep(Duration.ofMinutes(1));
+        } finally {
+            Probe.named(probe).awaitOpen();
+        }
     }
 
     private Node node(String name) {
@@ -114,6 +133,17 @@ class WarningsTest {
         JoinHandle<Void> handle = node.spawn(TestFunctionsCalls.sleep(600_000).named("the nightly run"));
         node.leave(Duration.ZERO);
         assertTrue(line("[the nightly run] " + handle.id()).startsWith("WARNING HYP-CALL-019"));
+    }
+
+    @Test
+    void aScopeThatWaitsLongForAFunctionNamesItAndTheOption() throws InterruptedException {
+        Probe probe = Probe.create();
+        JoinScope<Void> scope = node("node").scope(1);
+        scope.spawn(WarningsTestCalls.leavesAStubbornChild(probe.name())).join();
+        Thread closing = Thread.startVirtualThread(scope::close);
+        assertHas(line("HYP-CALL-021"), "leavesAStubbornChild", "waitOnlyForOutcomes()");
+        probe.open();
+        closing.join();
     }
 
     @Test

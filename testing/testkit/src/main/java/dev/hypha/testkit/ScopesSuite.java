@@ -202,6 +202,31 @@ abstract class ScopesSuite extends ContractSuite {
         assertEquals(List.of("started", "DEADLINE", "clean", "closed"), probe.marks());
     }
 
+    @Test
+    void aScopeCanCloseWithoutTheFunctionOfACallThatHasTimedOut() throws InterruptedException {
+        Probe probe = Probe.create();
+        ClusterFixture cluster = cluster(FixtureSpec.of(1).cancelGrace(Duration.ofHours(1)));
+        for (long millis = 100; probe.count("started") == 0; millis *= 2) {
+            probe = Probe.create();
+            JoinScope<Void> scope = cluster.caller()
+                    .<Void>scope(1)
+                    .within(Duration.ofMillis(millis))
+                    .waitOnlyForOutcomes();
+            assertInstanceOf(
+                    Failure.TimedOut.class,
+                    failure(scope.spawn(
+                            ScopeFunctionsCalls.cleansUp(probe.name()).on(WORKERS))));
+            scope.close();
+            probe.mark("closed");
+            probe.open();
+        }
+        probe.await("clean", 1);
+
+        assertEquals(
+                List.of("closed", "clean"),
+                probe.marks().stream().filter(mark -> mark.startsWith("cl")).toList());
+    }
+
     /// Opens the probe when closing the scope waits, or has returned.
     private static void closeAndOpen(JoinScope<?> scope, Probe probe) throws InterruptedException {
         Thread closing = Thread.startVirtualThread(() -> {

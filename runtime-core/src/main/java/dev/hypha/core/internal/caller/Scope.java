@@ -45,6 +45,7 @@ public final class Scope<R> implements JoinScope<R> {
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
     private TimeLimit limit = TimeLimit.NONE;
+    private boolean awaitsFunctions = true;
     private @Nullable StartRate rate;
     private volatile @Nullable RememberedResults results;
 
@@ -287,6 +288,12 @@ public final class Scope<R> implements JoinScope<R> {
     }
 
     @Override
+    public JoinScope<R> waitOnlyForOutcomes() {
+        awaitsFunctions = false;
+        return this;
+    }
+
+    @Override
     public JoinScope<R> rate(int starts, Duration period) {
         if (rate != null || calls.counts().spawned() > 0) {
             throw new IllegalStateException(
@@ -337,7 +344,7 @@ public final class Scope<R> implements JoinScope<R> {
     @Override
     public void close() {
         calls.cancel();
-        calls.awaitEnd();
+        calls.awaitEnd(awaitsFunctions);
         Optional.ofNullable(results).ifPresent(RememberedResults::close);
     }
 }

@@ -8,6 +8,7 @@ import dev.hypha.Progress;
 import dev.hypha.core.internal.callee.RunningCall;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.NodeThread;
+import dev.hypha.spi.internal.OnceLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +21,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The state of a scope, guarded by the monitor of this object: its running calls, and the calls with
@@ -31,11 +34,14 @@ final class ScopeCalls<R> {
     /// For the listeners of a cancelled call, and for the way to its node and back.
     private static final Duration REPORT_SLACK = Duration.ofSeconds(2);
 
+    private static final Duration NOTABLE_WAIT = Duration.ofSeconds(1);
+    private static final OnceLog WAITS = new OnceLog(ScopeCalls.class);
+
     private final ScopeWindow window;
     private final Duration cancelGrace;
 
-    /// The number of calls that have an outcome, while their functions or nested calls still run.
-    private int unsettled;
+    /// The calls that have an outcome, while their functions or nested calls still run.
+    private final Set<Member<?>> unsettled = new LinkedHashSet<>();
 
     /// When the last of them counts as abandoned, if its node reports nothing.
     private TimeLimit abandonment = TimeLimit.NONE;
@@ -173,9 +179,9 @@ final class ScopeCalls<R> {
             synchronized (ScopeCalls.this) {
                 running.remove(this);
                 if (!handle.isSettled()) {
-                    unsettled++;
+                    unsettled.add(this);
                     abandonment = TimeLimit.of(cancelGrace.plus(REPORT_SLACK));
-                    handle.whenSettled(ScopeCalls.this::settled);
+                    handle.whenSettled(() -> settled(this));
                 }
                 batch.running--;
                 if (batch.abandoned) {
@@ -194,8 +200,8 @@ final class ScopeCalls<R> {
         }
     }
 
-    private synchronized void settled() {
-        unsettled--;
+    private synchronized void settled(Member<?> member) {
+        unsettled.remove(member);
         notifyAll();
     }
 
@@ -289,27 +295,50 @@ final class ScopeCalls<R> {
         }
     }
 
-    /// Waits until no call or nested call runs, and the listener has returned. An interrupt does not end the wait, but
-    /// is kept
-    /// for later code.
-    void awaitEnd() {
-        boolean interrupted = false;
-        synchronized (this) {
-            while (!running.isEmpty() || (unsettled > 0 && !abandonment.isOver() && !NodeThread.isCurrent())) {
-                try {
-                    waitHere(running.isEmpty() ? abandonment : TimeLimit.NONE);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
+    /// Waits until no call runs, and the listener has returned.
+    ///
+    /// @param includesFunctions whether to wait for nested calls too, and for functions whose calls have an outcome
+    void awaitEnd(boolean includesFunctions) {
+        awaitWhile(() -> !running.isEmpty(), () -> TimeLimit.NONE);
+        if (includesFunctions && !NodeThread.isCurrent()) {
+            TimeLimit notable = TimeLimit.of(NOTABLE_WAIT);
+            awaitWhile(() -> !unsettled.isEmpty(), () -> abandonment.orSooner(notable));
+            unsettledFunction().filter(_ -> notable.isOver()).ifPresent(this::warnOfWait);
+            awaitWhile(() -> !unsettled.isEmpty(), () -> abandonment);
         }
         @Nullable ProgressTeller<R> known = teller;
         if (known != null) {
             known.close();
         }
+    }
+
+    /// An interrupt does not end the wait, but is kept for later code.
+    private synchronized void awaitWhile(BooleanSupplier condition, Supplier<TimeLimit> limit) {
+        boolean interrupted = false;
+        while (condition.getAsBoolean() && !limit.get().isOver()) {
+            try {
+                waitHere(limit.get());
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private synchronized Optional<String> unsettledFunction() {
+        return unsettled.stream()
+                .findFirst()
+                .map(each -> each.handle.call().function().name());
+    }
+
+    private void warnOfWait(String function) {
+        WAITS.warn(
+                function,
+                "HYP-CALL-021 closing a scope waits for " + function + ", or for a call that it has spawned, although"
+                        + " its outcome is known. That can take the grace period of " + cancelGrace.toMillis()
+                        + " ms. Let the function end when it is interrupted, or call waitOnlyForOutcomes() on the scope");
     }
 
     /// Waits once on this monitor; callers must then check their condition again. If a running call waits, it
