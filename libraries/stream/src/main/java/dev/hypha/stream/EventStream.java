@@ -47,10 +47,10 @@ public sealed class EventStream<T> permits Input {
     private EventStream<T> timed(ToLongFunction<T> time, Duration disorder, boolean suspectsSeconds) {
         InputRules rules = plan.inputOf(step);
         rules.time(Plan.millis("the disorder", disorder, 0));
-        return new EventStream<>(
-                plan,
-                plan.timing(step, out -> new Timing(Erasure.of(time), rules.hasRealClock(), suspectsSeconds, out)),
-                type);
+        Step timing =
+                plan.timing(step, out -> new Timing(Erasure.of(time), rules.hasRealClock(), suspectsSeconds, out));
+        rules.ownTimes(new InputRules.OwnTimes(timing, Erasure.of(time)));
+        return new EventStream<>(plan, timing, type);
     }
 
     /// Gives each event the time at which it is read. After a recovery, an event that is read again gets a new

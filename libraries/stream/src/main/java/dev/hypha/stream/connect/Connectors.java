@@ -86,6 +86,9 @@ public final class Connectors implements StreamExtension {
         if (options.value("read-copies").isPresent()) {
             source = source.readCopies(options.flag("read-copies", false));
         }
+        if (ObjectPath.is(path) && options.value("sorted").isPresent()) {
+            source = source.sorted(options.flag("sorted", false));
+        }
         return options.flag("follow", true) ? source : source.once();
     }
 

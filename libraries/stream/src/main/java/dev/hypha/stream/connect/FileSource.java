@@ -52,7 +52,9 @@ public final class FileSource<T> implements Source<T> {
         ObjectPath path = Buckets.parse(text);
         FileSource<T> files = in.apply(Buckets.standIn(path));
         return new FileSource<>(
-                files.settings, files.formats, Optional.of(new BucketInput(path, BucketInput.DEFAULT_PERIOD)));
+                files.settings,
+                files.formats,
+                Optional.of(new BucketInput(path, BucketInput.DEFAULT_PERIOD, Optional.empty())));
     }
 
     private FileSource(FileSettings settings, Formats<T> formats, Optional<BucketInput> bucket) {
@@ -121,7 +123,24 @@ public final class FileSource<T> implements Source<T> {
         if (!period.isPositive()) {
             throw new IllegalArgumentException("the pause between listings must be positive, was " + period);
         }
-        return new FileSource<>(settings, formats, bucket.map(input -> new BucketInput(input.path(), period)));
+        return new FileSource<>(
+                settings, formats, bucket.map(input -> new BucketInput(input.path(), period, input.isSorted())));
+    }
+
+    /// Declares whether the rows of each object in a bucket are in the order of their times, apart from the disorder
+    /// given to `timedBy`. It has no effect on a folder.
+    ///
+    /// By default, windows stay open while a backlog is read. If they threaten the heap, the remaining objects are
+    /// read twice: first to learn their times, and then in that order, so that windows can close and no event is
+    late.
+    ///
+    /// @param isSorted if true, only the first rows of objects are read twice, and windows close from the start;
+    ///     an event beyond the disorder may then be late. If false, nothing is read twice
+    public FileSource<T> sorted(boolean isSorted) {
+        return new FileSource<>(
+                settings,
+                formats,
+                bucket.map(input -> new BucketInput(input.path(), input.period(), Optional.of(isSorted))));
     }
 
     @Override

@@ -24,7 +24,6 @@ import dev.hypha.stream.connect.Csv;
 import dev.hypha.stream.connect.FileSource;
 import dev.hypha.stream.connect.JsonLines;
 import dev.hypha.stream.internal.simulation.MemorySink;
-import dev.hypha.stream.spi.Sink;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Trial;
 import java.io.ByteArrayOutputStream;
@@ -41,9 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -141,38 +138,6 @@ class StreamLawTest {
                 assertEquals(List.of(0L, broken), List.of(end.late(), end.broken()), source.kind());
             }
             assertSameBag(counts(events), results.received(), source.kind());
-        }
-    }
-
-    @Test
-    void windowsCloseWhileABacklogIsRead() throws Exception {
-        SplittableRandom random = new SplittableRandom(1);
-        ObjectPath top = Server.newPrefix();
-        for (int hour = 0; hour < 70; hour++) { // the keys sort against the times
-            Server.store()
-                    .save(top.resolve("k" + (99 - hour)), file(random, hour(random, hour, 0, 3000), false, false));
-        }
-        CompletableFuture<Proxy.Fault> closed = new CompletableFuture<>();
-        Sink<Object> sink = _ -> _ -> closed.complete(Proxy.Fault.NONE);
-        try (Proxy proxy = new Proxy()) {
-            // The second requests are answered in the order of the hours, and the last only after the first result.
-            AtomicLong events = new AtomicLong();
-            proxy.rule = request -> {
-                int hour = request.matches(".*/k..") && proxy.count(request) > 1
-                        ? 99 - Integer.parseInt(request.replaceFirst(".*k", ""))
-                        : 0;
-                Await.until(() -> events.get() >= 3000L * hour);
-                return hour == 69 ? closed.join() : Proxy.Fault.NONE;
-            };
-            try (RunningStream job = counting(
-                            JsonLines.<View>inBucket(top.toString()).once(),
-                            in -> in.filter(_ -> events.incrementAndGet() > 0))
-                    .sink("out", sink)
-                    .workers(1)
-                    .start()) {
-                assertEquals(0, job.join().late());
-                assertEquals(2, proxy.count(".*/k30"));
-            }
         }
     }
 

@@ -8,6 +8,7 @@ import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.StreamProgress.Phase;
 import dev.hypha.stream.internal.plan.Job;
+import dev.hypha.stream.internal.plan.UploadPause;
 import dev.hypha.stream.internal.state.Resumption;
 import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Launch;
@@ -142,7 +143,7 @@ public final class Driver {
             return RETRY;
         }
         Resumption.Point point = resumption.choose(environment.random.nextLong());
-        restoreDefaults(point);
+        restoreRules(point);
         Optional<String> obstacle = workerGroup.launch(new Launch(
                 HexFormat.of().toHexDigits(environment.random.nextLong()),
                 job.plan().fingerprint(),
@@ -155,14 +156,18 @@ public final class Driver {
         if (job.plan().defaults() == StreamDefaults.SECOND_RELEASE) {
             environment.log.accept("keeps the defaults of the second release; 'defaults: current' changes that");
         }
+        if (job.plan().hasUnknownPauses() && job.plan().uploadPause() == UploadPause.NONE) {
+            environment.log.accept(
+                    "keeps the rule with which it began, and follows the clock 30 s after the last upload; leftOutAfter changes that");
+        }
         move = Optional.empty();
         execution = new Execution(job, point, environment.background, now());
         return Duration.ZERO;
     }
 
-    private void restoreDefaults(Resumption.Point point) {
+    private void restoreRules(Resumption.Point point) {
         try {
-            job.plan().restore(new StoredPositions(job, point.base()).defaults());
+            new StoredPositions(job, point.base()).restoreRules(job.plan());
         } catch (CheckpointException e) {
             if (StorePatience.isLoss(e)) {
                 throw e;

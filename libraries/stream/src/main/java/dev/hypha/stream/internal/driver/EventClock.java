@@ -1,7 +1,6 @@
 package dev.hypha.stream.internal.driver;
 
 import dev.hypha.stream.StreamDefaults;
-import dev.hypha.stream.internal.files.BucketReader;
 import dev.hypha.stream.internal.plan.InputRules;
 import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.state.Checkpoint;
@@ -10,7 +9,6 @@ import dev.hypha.stream.internal.state.Resumption;
 import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.Round;
 import dev.hypha.stream.spi.Source.Supply;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,11 +33,8 @@ final class EventClock {
     /// Events that are read this soon after their time are current.
     private static final long CURRENT_MILLIS = 60_000;
 
-    /// Producers collect events for up to a day before they upload them, so a shorter pause in a bucket is no silence.
-    private static final long UPLOAD_MILLIS = Duration.ofHours(25).toMillis();
-
     private final List<InputRules> inputs;
-    private final boolean waitsForUploads;
+    private final long uploadMillis;
     private final boolean waitsAfterOldEvents;
     private final Map<String, Latest> latest = new HashMap<>();
 
@@ -54,18 +49,16 @@ final class EventClock {
 
     EventClock(Plan plan, Resumption.Point point) {
         this.inputs = plan.inputs();
-        this.waitsForUploads = waitsForUploads(plan);
+        this.uploadMillis = uploadMillis(plan);
         this.waitsAfterOldEvents = plan.defaults() == StreamDefaults.CURRENT;
         this.time = point.base().moment().eventTime();
         latest.putAll(point.base().moment().inputs());
         latest.keySet().retainAll(point.kept());
     }
 
-    static boolean waitsForUploads(Plan plan) {
-        return plan.inputs().stream()
-                .anyMatch(input -> input.isTimed()
-                        && !input.knowsPauses()
-                        && plan.source(input.step()).kind().equals(BucketReader.SOURCE_KIND));
+    /// For how long the clock waits for the next upload to a bucket.
+    static long uploadMillis(Plan plan) {
+        return plan.hasUnknownPauses() ? plan.uploadPause().millis() : 0;
     }
 
     private static long allowed(InputRules input, Latest latest) {
@@ -106,7 +99,7 @@ final class EventClock {
         hasEnded = open.isEmpty();
         // Old events may arrive in portions, and the pause between two says nothing about event time.
         long delay = age <= CURRENT_MILLIS || age == Long.MAX_VALUE ? 0 : age;
-        delay = waitsForUploads ? Math.max(delay, UPLOAD_MILLIS) : delay;
+        delay = Math.max(delay, uploadMillis);
         long silence = overall.time() == Long.MIN_VALUE ? 0 : now - overall.seenAt();
         clockWait = Math.max(0, delay - silence);
         holder = holders.stream().min(Comparator.comparingLong(Holder::time));

@@ -162,13 +162,14 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
         } else if (seen.holder().isPresent()) {
             return seen.holder().map(holder -> holder(holder, due));
         } else if (waitsAfterOldEvents(step)) {
+            boolean waitsForUploads = EventClock.uploadMillis(plan) > 0;
             return Optional.of("all inputs are silent, and "
-                    + (EventClock.waitsForUploads(plan)
+                    + (waitsForUploads
                             ? "the next upload may have events of this time"
                             : "their last events were old, so more may follow")
                     + "; the clock waits for another " + span(seen.clockWait())
-                    + ", unless the program calls " + (EventClock.waitsForUploads(plan) ? "leftOutAfter or " : "")
-                    + "withClock");
+                    + ", unless the program calls withClock"
+                    + (waitsForUploads ? ", or leftOutAfter with twice the time between uploads" : ""));
         }
         return Optional.of(
                 plan.inputs().stream().allMatch(InputRules::followsClock)

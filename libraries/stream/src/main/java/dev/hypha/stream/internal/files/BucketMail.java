@@ -17,23 +17,33 @@ import java.util.List;
 /// @param endsListing whether that is the last part
 /// @param gone the marks of objects that have just gone, and may have got another key
 /// @param hasMoreGone whether the sender is still reading such an object
-record BucketMail(List<StoredObject> objects, boolean endsListing, List<ObjectMark> gone, boolean hasMoreGone) {
+/// @param isShortOfHeap whether the sender's state has grown so much that windows should close
+record BucketMail(
+        List<StoredObject> objects,
+        boolean endsListing,
+        List<ObjectMark> gone,
+        boolean hasMoreGone,
+        boolean isShortOfHeap) {
+    /// Later fields are only appended, as released workers pass over what follows the fields that they know.
     private static final int VERSION = 1;
 
     byte[] bytes(String bucket) {
-        if (objects.isEmpty() && !endsListing && gone.isEmpty() && !hasMoreGone) {
+        boolean hasNews = !gone.isEmpty() || hasMoreGone || isShortOfHeap;
+        if (objects.isEmpty() && !endsListing && !hasNews) {
             return new byte[0];
         }
         ByteWriter out = new ByteWriter().text(bucket);
         objects.forEach(each -> out.text(each.path().key()).number(each.size()).text(each.etag()));
-        if (!endsListing || !gone.isEmpty() || hasMoreGone) {
-            byte[] rest = new ByteWriter()
+        if (!endsListing || hasNews) {
+            ByteWriter rest = new ByteWriter()
                     .octet(VERSION)
                     .flag(endsListing)
                     .flag(hasMoreGone)
-                    .block(ObjectMark.write(gone.stream()))
-                    .take();
-            out.text("").number(0).text(Base64.getEncoder().encodeToString(rest));
+                    .block(ObjectMark.write(gone.stream()));
+            if (isShortOfHeap) {
+                rest.flag(true);
+            }
+            out.text("").number(0).text(Base64.getEncoder().encodeToString(rest.take()));
         }
         return out.take();
     }
@@ -46,15 +56,15 @@ record BucketMail(List<StoredObject> objects, boolean endsListing, List<ObjectMa
             objects.add(new StoredObject(new ObjectPath(bucket, in.text()), in.number(), in.text()));
         }
         if (objects.isEmpty() || !objects.getLast().path().key().isEmpty()) {
-            return new BucketMail(objects, true, List.of(), false);
+            return new BucketMail(objects, true, List.of(), false, false);
         }
         ByteReader rest =
                 new ByteReader(Base64.getDecoder().decode(objects.removeLast().etag()));
-        int unusedVersion = rest.octet(); // later ones only append
+        int unusedVersion = rest.octet();
         boolean endsListing = rest.flag();
         boolean hasMoreGone = rest.flag();
         List<ObjectMark> gone = new ArrayList<>();
         ObjectMark.read(rest.block(), gone::add);
-        return new BucketMail(objects, endsListing, gone, hasMoreGone);
+        return new BucketMail(objects, endsListing, gone, hasMoreGone, rest.hasMore() && rest.flag());
     }
 }

@@ -33,7 +33,10 @@ public final class BucketReader<T> implements Source.Reader<T> {
     /// A worker looks for the new keys of so many objects that have gone at once.
     private static final int MOVED_MAX = 50_000;
 
-    /// Holds event time back for the objects that are not open.
+    /// How the id of [Unread] begins, and how it began in the fourth release.
+    private static final List<String> UNREAD_IDS = List.of("unread ", "waiting ");
+
+    /// Holds event time back for the objects that are not open, and for all of a backlog.
     private record Unread<T>(String id, String name, long time) implements Source.Partition<T>, TimedPartition {
         @Override
         public Supply read(Emitter<T> out) {
@@ -66,6 +69,10 @@ public final class BucketReader<T> implements Source.Reader<T> {
 
     private boolean hasListed;
     private boolean awaitsGone;
+    private boolean resumesBacklog;
+
+    /// Whether the other workers are yet to hear of [#heapIsShort].
+    private boolean isShortOfHeap;
 
     public BucketReader(
             BucketInput input,
@@ -82,24 +89,35 @@ public final class BucketReader<T> implements Source.Reader<T> {
         ExecutorService threads = Executors.newCachedThreadPool(
                 Thread.ofPlatform().daemon().name("stream-object-", 0).factory());
         this.objects = new OpenObjects<>(
-                input.path(),
-                new ObjectCursor.Pool<>(shared, threads, newFormat, new ConcurrentLinkedQueue<>()),
+                input,
+                new ObjectRows.Pool<>(shared, threads, newFormat, new ConcurrentLinkedQueue<>()),
                 marks,
                 context.silence());
-        String name = "an object of " + input.path();
         context.positions()
                 .forEach(position -> ObjectMark.read(position, mark -> {
                     if (context.owns(mark.key())) {
-                        objects.keep(mark, name, Long.MIN_VALUE, System.nanoTime(), false);
+                        objects.restore(mark);
                     }
                 }));
     }
 
-    /// Lets a backlog be read in the order of its events. Called before each round, if the input has times.
+    /// Makes windows wait for all events of a backlog. Called before the first round, if the events have times.
     ///
-    /// @param reached the time that the slowest partition of the job has reached
-    public void orderByTime(long reached) {
-        objects.orderByTime(reached);
+    /// @param storedIds the partitions that the workers had at the checkpoint. They show whether a backlog was
+    ///     being read, whose rest may be too short to be recognized
+    public void timedBy(EventTimes times, Set<String> storedIds) {
+        objects.timedBy(times);
+        resumesBacklog = storedIds.stream().anyMatch(id -> UNREAD_IDS.stream().anyMatch(id::startsWith));
+    }
+
+    /// Learns the time that the slowest partition of the job has reached. Called before each round.
+    public void reach(long time) {
+        objects.reach(time);
+    }
+
+    /// Learns that this worker's state fills its heap. Any worker's backlog may be the cause, so all are told.
+    public void heapIsShort() {
+        isShortOfHeap = true;
     }
 
     /// What this worker sends to each in a round.
@@ -115,9 +133,16 @@ public final class BucketReader<T> implements Source.Reader<T> {
                 .flatMap(key -> marks.get(key).stream())
                 .toList();
         gone.removeIf(key -> !objects.isOpen(key));
+        // A worker of the fourth release would take any earlier mail for its first listing.
+        boolean tellsOfHeap = isShortOfHeap && hasListed;
+        isShortOfHeap &= !tellsOfHeap;
         return IntStream.range(0, context.workers())
                 .mapToObj(worker -> new BucketMail(
-                                part.shares().getOrDefault(worker, List.of()), part.isLast(), closed, !gone.isEmpty())
+                                part.shares().getOrDefault(worker, List.of()),
+                                part.isLast(),
+                                closed,
+                                !gone.isEmpty(),
+                                tellsOfHeap)
                         .bytes(input.path().bucket()))
                 .toList();
     }
@@ -135,6 +160,13 @@ public final class BucketReader<T> implements Source.Reader<T> {
                 admit(arrivals.remove());
             }
             moved.nextListing();
+            if (resumesBacklog) {
+                resumesBacklog = false;
+                objects.resumeBacklog();
+            }
+        }
+        if (all.stream().anyMatch(BucketMail::isShortOfHeap)) {
+            objects.saveHeap();
         }
         for (BucketMail mail : all) {
             mail.objects().stream()
@@ -198,8 +230,8 @@ public final class BucketReader<T> implements Source.Reader<T> {
         }
         List<Source.Partition<T>> all = objects.rotate();
         long time = listingDelay().isPresent() ? Long.MIN_VALUE : objects.time();
-        delay().ifPresent(why ->
-                all.addFirst(new Unread<>("unread " + context.worker(), input.path() + " (" + why + ")", time)));
+        delay().ifPresent(why -> all.addFirst(
+                new Unread<>(UNREAD_IDS.getFirst() + context.worker(), input.path() + " (" + why + ")", time)));
         return all;
     }
 

@@ -13,9 +13,8 @@ import java.util.concurrent.TimeUnit;
 
 /// The objects that wait for a worker, and their order.
 ///
-/// Keys say nothing sure about times. So each object of a backlog is first read up to an event, and then waits by that
-/// time. The earliest of these holds event time back, just as if all were open, and windows close while the rest is
-/// read. Not thread safe.
+/// Keys say nothing sure about times. So an object that has not been scanned may have any time, and goes first. The
+/// others wait by their earliest times. Not thread safe.
 final class ObjectBacklog {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(4);
 
@@ -25,41 +24,44 @@ final class ObjectBacklog {
     /// If event time stands for longer than the default silence, waiting for it may never end.
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(45);
 
-    private final Deque<WaitingObject> untimed = new ArrayDeque<>();
-    private final Queue<WaitingObject> timed = new PriorityQueue<>(Comparator.comparingLong(WaitingObject::time));
+    private final Deque<WaitingObject> unscanned = new ArrayDeque<>();
+    private final Queue<WaitingObject> scanned =
+            new PriorityQueue<>(Comparator.comparingLong(each -> each.times().earliest()));
     private final Deque<WaitingObject> failed = new ArrayDeque<>();
 
     /// The events of the objects that were read ahead, by the times at which these begin.
     private final NavigableMap<Long, Long> ahead = new TreeMap<>();
 
+    private long unscannedBytes;
     private long eventsAhead;
     private long reached = Long.MIN_VALUE;
     private long movedNanos = System.nanoTime();
     private String trouble = "";
 
     void add(WaitingObject object) {
-        if (timed.isEmpty()) {
+        if (scanned.isEmpty()) {
             movedNanos = System.nanoTime();
         }
-        (object.isTimed() ? timed : untimed).add(object);
+        (object.isScanned() ? scanned : unscanned).add(object);
+        unscannedBytes += object.isScanned() ? 0 : object.size();
     }
 
     /// Lets other objects go first.
     void addFailed(WaitingObject object, String reason) {
-        failed.add(new WaitingObject(object.bytes(), object.time(), System.nanoTime(), object.isOld()));
+        failed.add(object.failed());
         trouble = reason;
     }
 
     void finished(WaitingObject object, long events) {
-        if (object.time() > reached) {
-            ahead.merge(object.time(), events, Long::sum);
+        if (object.times().earliest() > reached) {
+            ahead.merge(object.times().earliest(), events, Long::sum);
             eventsAhead += events;
         }
     }
 
     /// Learns the time that the slowest partition of the job has reached.
     void reach(long time) {
-        if (time > reached || !untimed.isEmpty()) {
+        if (time > reached || !unscanned.isEmpty()) {
             movedNanos = System.nanoTime();
         }
         reached = time;
@@ -68,18 +70,20 @@ final class ObjectBacklog {
         }
     }
 
-    /// @param heldAt where this worker holds event time until it opens another object
-    Optional<WaitingObject> next(long heldAt) {
+    /// @param keepsPace whether objects wait for event time, so that few windows are open
+    Optional<WaitingObject> next(boolean keepsPace) {
         long now = System.nanoTime();
-        if (!untimed.isEmpty()) {
-            return Optional.of(untimed.remove());
+        if (!unscanned.isEmpty()) {
+            unscannedBytes -= unscanned.element().size();
+            return Optional.of(unscanned.remove());
         }
-        boolean isTimedDue = !timed.isEmpty()
-                && (eventsAhead < AHEAD_MAX
-                        || Math.min(heldAt, timed.element().time()) <= reached
+        boolean isScannedDue = !scanned.isEmpty()
+                && (!keepsPace
+                        || eventsAhead < AHEAD_MAX
+                        || scanned.element().times().earliest() <= reached
                         || now - movedNanos > PATIENCE_NANOS);
-        if (isTimedDue) {
-            return Optional.of(timed.remove());
+        if (isScannedDue) {
+            return Optional.of(scanned.remove());
         }
         return !failed.isEmpty() && now - failed.element().sinceNanos() > RETRY_NANOS
                 ? Optional.of(failed.remove())
@@ -87,15 +91,22 @@ final class ObjectBacklog {
     }
 
     int size() {
-        return untimed.size() + timed.size() + failed.size();
+        return unscanned.size() + scanned.size() + failed.size();
     }
 
-    /// The earliest time of the objects.
+    /// The size of the objects that have not been scanned, without those that have failed.
+    long unscannedBytes() {
+        return unscannedBytes;
+    }
+
+    /// The earliest time that an event of the objects may have.
     long time() {
         if (size() == 0) {
             return Long.MAX_VALUE;
         }
-        return untimed.isEmpty() && failed.isEmpty() ? timed.element().time() : Long.MIN_VALUE;
+        return unscanned.isEmpty() && failed.isEmpty()
+                ? scanned.element().times().earliest()
+                : Long.MIN_VALUE;
     }
 
     Optional<String> delay() {

@@ -4,33 +4,47 @@ import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.spi.internal.StoredObject;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
+import org.jspecify.annotations.Nullable;
 
 /// An object that is to be read. A worker may have a million, so its strings are bytes.
 ///
-/// @param time that of the latest event that was read of it; [Long#MIN_VALUE] before the first
+/// @param scanned the result of its [ObjectScan], if it had one
 /// @param sinceNanos when it was listed, or has failed
 /// @param isOld whether the first listing had it, so that it may have been there for long
 @SuppressWarnings("ArrayRecordComponent") // it is never compared
-record WaitingObject(byte[] bytes, long time, long sinceNanos, boolean isOld) {
+record WaitingObject(byte[] name, long size, @Nullable ObjectTimes scanned, long sinceNanos, boolean isOld) {
     static WaitingObject of(ObjectPath top, StoredObject object, boolean isOld) {
         return new WaitingObject(
                 new ByteWriter()
                         .text(top.relativize(object.path()))
-                        .number(object.size())
                         .text(object.etag())
                         .take(),
-                Long.MIN_VALUE,
+                object.size(),
+                null,
                 System.nanoTime(),
                 isOld);
     }
 
     StoredObject object(ObjectPath top) {
-        ByteReader in = new ByteReader(bytes);
+        ByteReader in = new ByteReader(name);
         String below = in.text();
-        return new StoredObject(below.isEmpty() ? top : top.resolve(below), in.number(), in.text());
+        return new StoredObject(below.isEmpty() ? top : top.resolve(below), size, in.text());
     }
 
-    boolean isTimed() {
-        return time != Long.MIN_VALUE;
+    boolean isScanned() {
+        return scanned != null;
+    }
+
+    ObjectTimes times() {
+        return scanned == null ? ObjectTimes.UNKNOWN : scanned;
+    }
+
+    WaitingObject with(ObjectTimes times) {
+        return new WaitingObject(name, size, times, sinceNanos, isOld);
+    }
+
+    /// The object after an attempt that has just failed. A scan says nothing about rows that begin elsewhere.
+    WaitingObject failed() {
+        return new WaitingObject(name, size, null, System.nanoTime(), isOld);
     }
 }

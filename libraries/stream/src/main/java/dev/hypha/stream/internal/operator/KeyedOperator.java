@@ -50,6 +50,11 @@ public abstract class KeyedOperator implements Operator {
     /// Writes to the store, or includes in the checkpoint, what the operator has received, but kept on the heap.
     public void beforeCheckpoint() {}
 
+    /// About how much of the heap the operator takes beside its store, as far as that grows with the open windows.
+    public long heapBytes() {
+        return 0;
+    }
+
     /// Emits what is due, as long as the round has room.
     ///
     /// @return whether nothing is left that is due

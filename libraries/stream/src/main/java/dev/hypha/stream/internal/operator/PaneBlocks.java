@@ -23,6 +23,9 @@ final class PaneBlocks {
 
     private static final int UNMERGED_BYTES = 2048;
 
+    /// A [Chain] with its key and its node in a map.
+    private static final int CHAIN_BYTES = 96;
+
     private static final class Chain {
         int blocks;
         long bytes;
@@ -63,6 +66,11 @@ final class PaneBlocks {
 
     boolean isEmpty(int partition) {
         return partitions.get(partition).isEmpty();
+    }
+
+    /// The size of the index, which is on the heap with any store.
+    long heapBytes() {
+        return CHAIN_BYTES * partitions.stream().mapToLong(Map::size).sum();
     }
 
     long firstPane(int partition) {

@@ -173,6 +173,11 @@ final class WindowOperator extends KeyedOperator {
     }
 
     @Override
+    public long heapBytes() {
+        return blocks.heapBytes();
+    }
+
+    @Override
     public long nextDue() {
         return Math.min(firstDue(), partials.nextDue());
     }

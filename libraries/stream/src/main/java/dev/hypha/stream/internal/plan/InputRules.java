@@ -1,12 +1,19 @@
 package dev.hypha.stream.internal.plan;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /// How an input affects event time. The rules only change while the program is defined. Times are milliseconds.
 public final class InputRules {
+    /// How events that carry their times get them.
+    ///
+    /// @param step the step of `timedBy`
+    public record OwnTimes(Step step, ToLongFunction<Object> time) {}
+
     private final Step step;
     private boolean isTimed;
-    private boolean isByArrival;
+    private Optional<OwnTimes> ownTimes = Optional.empty();
     private long disorder;
     private long silence = Duration.ofSeconds(30).toMillis();
     private boolean hasOwnSilence;
@@ -34,12 +41,15 @@ public final class InputRules {
     public void timeByArrival() {
         time(0);
         silence(0);
-        isByArrival = true;
     }
 
-    /// Whether its events carry their times.
-    public boolean hasOwnTimes() {
-        return isTimed && !isByArrival;
+    public void ownTimes(OwnTimes times) {
+        ownTimes = Optional.of(times);
+    }
+
+    /// Empty if its events have no times, or those of their arrival.
+    public Optional<OwnTimes> ownTimes() {
+        return ownTimes;
     }
 
     public boolean isTimed() {

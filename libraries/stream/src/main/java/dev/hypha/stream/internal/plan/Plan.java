@@ -7,6 +7,7 @@ import dev.hypha.stream.StreamException;
 import dev.hypha.stream.internal.data.Codecs;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.stream.internal.data.Shape;
+import dev.hypha.stream.internal.files.BucketReader;
 import dev.hypha.stream.internal.operator.KeyedOperator;
 import dev.hypha.stream.internal.operator.Operator;
 import dev.hypha.stream.internal.operator.StepContext;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The steps of a program, with its sources and sinks. Only its defaults change after the job has started.
+/// The steps of a program, with its sources and sinks. Only the stored rules change after the job has started.
 public final class Plan {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,49}");
     private static final Duration DURATION_MAX = Duration.ofDays(36_500);
@@ -43,6 +44,7 @@ public final class Plan {
     private final Set<String> notes = new LinkedHashSet<>();
     private Optional<StreamDefaults> chosenDefaults = Optional.empty();
     private volatile StreamDefaults storedDefaults = StreamDefaults.CURRENT;
+    private volatile UploadPause uploadPause = UploadPause.DAY;
 
     public static StreamException mistake(String message) {
         return new StreamException(StreamException.Kind.PROGRAM, message);
@@ -125,8 +127,24 @@ public final class Plan {
         chosenDefaults = defaults;
     }
 
-    public void restore(StreamDefaults stored) {
-        storedDefaults = stored;
+    /// Takes the rules of a checkpoint.
+    public void restore(StreamDefaults defaults, UploadPause pause) {
+        storedDefaults = defaults;
+        uploadPause = pause;
+    }
+
+    public boolean readsBucket(Step input) {
+        return source(input).kind().equals(BucketReader.SOURCE_KIND);
+    }
+
+    /// Whether events with times come from a bucket, and the program has not said how far its uploads are apart.
+    public boolean hasUnknownPauses() {
+        return inputs.stream().anyMatch(input -> input.isTimed() && !input.knowsPauses() && readsBucket(input.step()));
+    }
+
+    /// What the job assumes if it [#hasUnknownPauses].
+    public UploadPause uploadPause() {
+        return uploadPause;
     }
 
     /// What the job's user should know about its steps.

@@ -55,6 +55,11 @@ public final class LoggedState implements StateStore {
         return !needsCopy && logBytes > LOG_BYTES_MAX / 2;
     }
 
+    /// About how much of the heap the entries take. Other stores than [MemoryState] are taken to keep them elsewhere.
+    public long heapBytes() {
+        return store instanceof MemoryState memory ? memory.heapBytes() : 0;
+    }
+
     /// Adds an entry to the next checkpoint only. The store must not have its key until then.
     public void include(byte[] key, byte[] value) {
         included.add(Map.entry(key, value));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// A worker's state on the heap. Keys with the same beginning form a section, which is a hash table until its order is
 /// first asked for: most state is only read by key, and a tree costs a cache miss at every level.
@@ -23,7 +24,11 @@ public final class MemoryState implements StateStore {
     /// The id of a step, and one letter.
     private static final int PREFIX_BYTES = 5;
 
+    /// The headers of the two arrays of an entry, and its objects in a map.
+    private static final int ENTRY_BYTES = 100;
+
     private final NavigableMap<byte[], Section> sections = new TreeMap<>(MemoryState::compare);
+    private long heapBytes;
 
     /// At most one of its maps has entries.
     private static final class Section {
@@ -75,21 +80,24 @@ public final class MemoryState implements StateStore {
     @Override
     public void put(byte[] key, byte[] value) {
         Section section = sectionOf(key);
-        if (section.isSorted) {
-            section.sorted.put(key, value);
-        } else {
-            section.hashed.put(new KeyBytes(key), value);
-        }
+        byte[] old = section.isSorted ? section.sorted.put(key, value) : section.hashed.put(new KeyBytes(key), value);
+        heapBytes += sizeOf(key, value) - sizeOf(key, old);
     }
 
     @Override
     public void delete(byte[] key) {
         Section section = sectionOf(key);
-        if (section.isSorted) {
-            section.sorted.remove(key);
-        } else {
-            section.hashed.remove(new KeyBytes(key));
-        }
+        heapBytes -=
+                sizeOf(key, section.isSorted ? section.sorted.remove(key) : section.hashed.remove(new KeyBytes(key)));
+    }
+
+    private static long sizeOf(byte[] key, byte @Nullable [] value) {
+        return value == null ? 0 : (long) ENTRY_BYTES + key.length + value.length;
+    }
+
+    /// About how much of the heap the entries take.
+    long heapBytes() {
+        return heapBytes;
     }
 
     @Override

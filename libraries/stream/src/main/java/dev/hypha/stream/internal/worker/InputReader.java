@@ -10,6 +10,7 @@ import dev.hypha.stream.internal.files.BucketReader;
 import dev.hypha.stream.internal.files.TimedPartition;
 import dev.hypha.stream.internal.plan.InputRules;
 import dev.hypha.stream.internal.plan.Job;
+import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Checkpoint.Latest;
 import dev.hypha.stream.internal.worker.StoredPositions.Position;
@@ -66,6 +67,9 @@ final class InputReader implements Emitter<Object>, Closeable {
             roundState.observed = Long.MIN_VALUE;
             runner.perform(() -> supply = partition.read(InputReader.this));
             moves = runner.passedOn() > before;
+            if (partition instanceof TimedPartition timed) {
+                timed.observe(roundState.observed);
+            }
             // An outage is no silence: the producers could not write either.
             if (supply == Supply.UNAVAILABLE || (rules.isTimed() ? roundState.observed != Long.MIN_VALUE : moves)) {
                 latest = latest.max(new Latest(roundState.observed, roundState.round.now()));
@@ -149,6 +153,9 @@ final class InputReader implements Emitter<Object>, Closeable {
                         context.workers(),
                         positions,
                         Duration.ofMillis(rules.silence())));
+        rules.ownTimes()
+                .ifPresent(own -> bucket().ifPresent(objects ->
+                        objects.timedBy(new InputTimes(own, rules.disorder(), roundState), restored.keySet())));
     }
 
     String label() {
@@ -157,10 +164,8 @@ final class InputReader implements Emitter<Object>, Closeable {
 
     /// Begins a round. Each partition without a known backlog is read, so that its silence is always current.
     void begin() {
-        if (rules.hasOwnTimes()) {
-            long time = roundState.round.eventTime();
-            bucket().ifPresent(objects -> objects.orderByTime(Math.max(time, time + rules.disorder())));
-        }
+        long time = roundState.round.eventTime();
+        bucket().ifPresent(objects -> objects.reach(Math.max(time, time + rules.disorder())));
         runner.perform(this::list);
         backlog.clear();
         for (PartitionState state : partitions.values()) {
@@ -214,7 +219,13 @@ final class InputReader implements Emitter<Object>, Closeable {
         storedHash = Arrays.hashCode(position);
         comparedAt = roundState.round.now();
         hasMoved = false;
-        return new Position(position, times, Optional.of(runner.defaults())).bytes();
+        Plan plan = roundState.context.job().plan();
+        return new Position(
+                        position,
+                        times,
+                        Optional.of(runner.defaults()),
+                        Optional.of(plan.uploadPause()).filter(_ -> plan.readsBucket(runner.step)))
+                .bytes();
     }
 
     /// Whether the position has changed while the driver, which sees only events, has skipped checkpoints.

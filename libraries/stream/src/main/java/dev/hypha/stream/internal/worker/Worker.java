@@ -50,6 +50,7 @@ public final class Worker implements AutoCloseable {
     private final List<BucketReader<?>> buckets = new ArrayList<>();
     private @Nullable FutureTask<Checkpoint.Share> storing;
     private final StoreAttempts storeAttempts = new StoreAttempts();
+    private final StateGrowth growth = new StateGrowth();
     private boolean isUnfinished;
     private long begun;
 
@@ -72,7 +73,7 @@ public final class Worker implements AutoCloseable {
         Worker worker = new Worker(context);
         try {
             StoredPositions positions = new StoredPositions(context.job(), context.base());
-            context.job().plan().restore(positions.defaults());
+            positions.restoreRules(context.job().plan());
             worker.restoreState();
             context.job().plan().steps().forEach(worker::addRunner);
             worker.openInputs(positions);
@@ -223,6 +224,11 @@ public final class Worker implements AutoCloseable {
 
     /// Ends a round.
     public Report end() {
+        long heapBytes = state.heapBytes()
+                + stages.stream().mapToLong(stage -> stage.keyed().heapBytes()).sum();
+        if (growth.update(heapBytes, roundState.round.eventTime())) {
+            buckets.forEach(BucketReader::heapIsShort);
+        }
         // The outboxes end first, so that the checkpoint has this round's results.
         List<Report.OfOutput> outputs = roundState.outboxes.stream()
                 .map(outbox -> outbox.end(roundState.round))
@@ -283,6 +289,7 @@ public final class Worker implements AutoCloseable {
     public void close() {
         storeAttempts.close();
         state.close();
+        growth.close();
         roundState.outboxes.forEach(Outbox::close);
         for (InputReader input : inputs) {
             try {

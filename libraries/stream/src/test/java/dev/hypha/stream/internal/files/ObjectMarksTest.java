@@ -40,9 +40,13 @@ class ObjectMarksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"046231046b31020265, true", "046231046b31020265000010415141414167453d, false"})
-    void mailKeepsTheFormOfAListOfObjects(String hex, boolean endsListing) {
-        BucketMail mail = new BucketMail(List.of(object(1)), endsListing, List.of(), false);
+    @CsvSource({
+        "046231046b31020265, true, false",
+        "046231046b31020265000010415141414167453d, false, false",
+        "046231046b310202650000104151414141674542, false, true"
+    })
+    void mailKeepsTheFormOfAListOfObjects(String hex, boolean endsListing, boolean isShortOfHeap) {
+        BucketMail mail = new BucketMail(List.of(object(1)), endsListing, List.of(), false, isShortOfHeap);
         assertEquals(hex, HexFormat.of().formatHex(mail.bytes("b1")));
         assertEquals(mail, BucketMail.read(HexFormat.of().parseHex(hex)));
     }
