@@ -131,8 +131,8 @@ public final class FileSource<T> implements Source<T> {
     /// given to `timedBy`. It has no effect on a folder.
     ///
     /// By default, windows stay open while a backlog is read. If they threaten the heap, the remaining objects are
-    /// read twice: first to learn their times, and then in that order, so that windows can close and no event is
-    late.
+    /// read twice: first to learn their times, and then in that order, so that windows can close and no event
+    /// is late.
     ///
     /// @param isSorted if true, only the first rows of objects are read twice, and windows close from the start;
     ///     an event beyond the disorder may then be late. If false, nothing is read twice

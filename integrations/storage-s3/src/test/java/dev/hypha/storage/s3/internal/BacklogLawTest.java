@@ -225,7 +225,8 @@ class BacklogLawTest {
                 .collect(Collectors.groupingBy(second -> second / 60 * 60_000, Collectors.counting()))
                 .entrySet()
                 .stream()
-                .<Object>map(each -> new Count<>("all", Window.of(each.getKey(), each.getKey() + 60_000), each.getValue()))
+                .<Object>map(
+                        each -> new Count<>("all", Window.of(each.getKey(), each.getKey() + 60_000), each.getValue()))
                 .toList();
     }
 }

@@ -116,12 +116,14 @@ class ReleasedUploadPauseTest {
             for (String name : List.of(BUSY, SILENT, BUSY, SILENT)) {
                 try (RunningStream job = start(name, store)) {
                     // A new object takes away the traces of the release.
-                    long before = Await.value(job::progress, seen -> seen.rounds() > 0).events();
+                    long before = Await.value(job::progress, seen -> seen.rounds() > 0)
+                            .events();
                     upload(name, "new " + System.nanoTime());
                     Await.until(() -> job.progress().events() > before);
                     job.pause();
                 }
-                assertEquals(List.of(fixture.getParent().endsWith(FOURTH) ? "NONE" : "DAY"), storedRules(store, name), name);
+                assertEquals(
+                        List.of(fixture.getParent().endsWith(FOURTH) ? "NONE" : "DAY"), storedRules(store, name), name);
             }
         }
     }
@@ -156,7 +158,8 @@ class ReleasedUploadPauseTest {
         return archive.load(archive.numbers().getFirst()).shares().stream()
                 .flatMap(share -> share.positions().stream())
                 .map(chunk -> new String(archive.read(chunk), ISO_8859_1))
-                .flatMap(bytes -> Stream.of("NONE", "DAY").filter(rule -> bytes.contains("\0upload pause " + rule + "\0\0")))
+                .flatMap(bytes ->
+                        Stream.of("NONE", "DAY").filter(rule -> bytes.contains("\0upload pause " + rule + "\0\0")))
                 .toList();
     }
 }
