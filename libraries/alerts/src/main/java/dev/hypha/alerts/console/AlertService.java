@@ -6,6 +6,7 @@ import dev.hypha.alerts.internal.send.Deliveries;
 import dev.hypha.alerts.internal.send.Messages;
 import dev.hypha.alerts.internal.send.Receiver;
 import dev.hypha.alerts.internal.send.Sender;
+import dev.hypha.alerts.internal.send.UnmarkedDeliveries;
 import dev.hypha.alerts.internal.watch.Incident;
 import dev.hypha.alerts.internal.watch.Observation;
 import dev.hypha.alerts.internal.watch.Symptom;
@@ -82,6 +83,10 @@ final class AlertService implements Watch.Outside, AutoCloseable {
             state.alerts().stream().filter(it -> !it.hasEnded()).forEach(others::resume);
             state.silences().forEach(silences::merge);
             deliveries.merge(state.deliveries());
+            if (!state.marksOwed()) {
+                deliveries.merge(
+                        new UnmarkedDeliveries(state.alerts(), state.deliveries()).owedTo(receivers, Instant.now()));
+            }
         });
         incidents = watch.incidents();
         series = watch.seriesCount();

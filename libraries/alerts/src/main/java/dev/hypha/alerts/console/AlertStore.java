@@ -36,9 +36,16 @@ final class AlertStore implements AutoCloseable {
     private volatile Optional<String> problem = Optional.empty();
 
     /// All but the samples.
-    record State(int version, List<Incident> alerts, List<Silence> silences, Map<String, String> deliveries) {
+    ///
+    /// @param marksOwed whether the deliveries name all that is owed; the first five releases do not store this
+    record State(
+            int version,
+            List<Incident> alerts,
+            List<Silence> silences,
+            Map<String, String> deliveries,
+            boolean marksOwed) {
         State(List<Incident> alerts, List<Silence> silences, Map<String, String> deliveries) {
-            this(VERSION, alerts, silences, deliveries);
+            this(VERSION, alerts, silences, deliveries, true);
         }
     }
 

@@ -9,9 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Which state of each alert each receiver has confirmed. Thread-safe.
 public final class Deliveries {
-    private static final String ENDED = "ended";
+    static final String ENDED = "ended";
     /// The receiver was set while the alert was open, but has confirmed nothing.
-    private static final String OWED = "owed";
+    static final String OWED = "owed";
 
     private final Map<String, String> confirmed = new ConcurrentHashMap<>();
 
@@ -23,7 +23,11 @@ public final class Deliveries {
     }
 
     private static String key(Receiver receiver, Alert alert) {
-        return alert.id() + "/" + receiver.name();
+        return key(receiver, alert.id());
+    }
+
+    static String key(Receiver receiver, String alert) {
+        return alert + "/" + receiver.name();
     }
 
     /// Whether a receiver has yet to hear of an alert's state. Whoever has heard of its beginning hears of its end.
