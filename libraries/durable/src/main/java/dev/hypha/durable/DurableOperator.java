@@ -212,7 +212,8 @@ public interface DurableOperator {
         throw new UnsupportedOperationException("published");
     }
 
-    /// Deletes a call that has ended, with its steps. Its id is free afterwards.
+    /// Deletes a call that has ended, with its steps. Its id is free afterwards. Its compensations still run, and the
+    /// next call of its ordered key waits for them.
     ///
     /// @param id the call, or a step of a call that has failed
     /// @throws DurableException if the call has not ended

@@ -91,6 +91,13 @@ class AlwaysParkedTest {
     }
 
     @Nested
+    class DeletedSagas extends DeletedSagasTest {
+        DeletedSagas() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
     class Sagas extends SagasTest {
         Sagas() {
             waitingBytes = 0;

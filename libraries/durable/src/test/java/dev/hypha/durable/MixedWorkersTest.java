@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,7 +106,7 @@ class MixedWorkersTest extends WithWorkers {
     }
 
     @ParameterizedTest
-    @CsvSource({"bdb0278, false", "bdb0278, true", "c18b575, true"})
+    @CsvSource({"bdb0278, false", "bdb0278, true", "c18b575, true", "21c5e9d, true"})
     void waitingParentsFinish(String release, boolean onPostgres) throws Exception {
         database = onPostgres ? TestDatabase.postgres() : database;
         scripts.define("order", Released::order);
@@ -133,7 +134,7 @@ class MixedWorkersTest extends WithWorkers {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bdb0278", "c18b575"})
+    @ValueSource(strings = {"bdb0278", "c18b575", "21c5e9d"})
     void aMarkerFindsItsPlaceInAHistoryThatBothHaveWritten(String release) throws Exception {
         start();
         submitParent("order", Released::order);
@@ -159,5 +160,30 @@ class MixedWorkersTest extends WithWorkers {
         start();
         durable.signal("order", "b", "b");
         assertEquals("[false, false] true", join("order"));
+    }
+
+    @Test
+    void aReleasedWorkerUndoesASagaThatWasDeletedTodayAndThenFreesItsKey() throws Exception {
+        Start keyed = Start.NOW.limitedBy("customer", "17");
+        scripts.define("saga", () -> {
+            durable.compensate("release", ScriptsCalls.once("release"));
+            throw new IllegalStateException("sold out");
+        });
+        start();
+        durable.limit("customer", Limit.running(1));
+        durable.operator().pause("test.once");
+        durable.submit("booking", ScriptsCalls.repeatable("saga"), keyed).outcome();
+        runtime.close();
+        try (ChildJvm released = startReleased("21c5e9d")) {
+            start(0, _ -> {});
+            durable.operator().delete("booking");
+            durable.submit("booking", ScriptsCalls.repeatable("again"), keyed);
+            awaitReason("booking", "until its compensations have run");
+            durable.operator().resume("test.once");
+            assertEquals("again done", join("booking"));
+            released.terminateAndWait();
+        }
+        assertEquals("release done", join("hypha:compensation/1/release"));
+        assertEquals(List.of("saga"), scripts.starts());
     }
 }

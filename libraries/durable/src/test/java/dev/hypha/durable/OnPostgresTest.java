@@ -166,6 +166,14 @@ class OnPostgresTest {
     }
 
     @Nested
+    class DeletedSagas extends DeletedSagasTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
     class Sagas extends SagasTest {
         @Override
         TestDatabase newDatabase() throws Exception {

@@ -116,7 +116,6 @@ class SagasTest extends WithWorkers {
                 describe("second").status().reason(), "'" + drop.parent().orElseThrow() + "' until its compensations");
         assertHas(describe(drop.parent().orElseThrow()).status().reason(), drop.id() + "', which has failed");
         assertFalse(durable.cancel("first"));
-        assertRefused("HYP-DUR-008", () -> durable.operator().delete("first"));
         assertEquals(0, scripts.starts("second"));
         scripts.define("drop", () -> "");
         durable.operator().retry(drop.id());

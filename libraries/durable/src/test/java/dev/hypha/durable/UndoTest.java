@@ -69,7 +69,6 @@ class UndoTest extends WithWorkers {
         awaitState("sale", CallState.CANCELLED);
         passTurn();
         assertEquals(List.of("charge"), effects());
-        assertRefused("HYP-DUR-008", () -> durable.operator().delete("sale"));
         bank.complete("charged");
         awaitStarts("release", 1);
     }

@@ -90,7 +90,7 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
         CallRow row = row(id);
         return seq.orElse(row.seq()) == row.seq()
                 ? row
-                : store().queries().row(Names.endedId(seq.orElseThrow(), id)).orElse(row);
+                : store().queries().replaced(seq.orElseThrow(), id).orElse(row);
     }
 
     static String storable(String id) {

@@ -72,7 +72,8 @@ public final class Names {
         return STEP + parent + "/";
     }
 
-    /// The id that an ended call gets when a message starts another one under its own.
+    /// The id that an ended call gets when a message starts another one under its own, or when it is deleted
+    /// before its compensations have run.
     public static String endedId(long seq, String id) {
         return ENDED + seq + "/" + id;
     }

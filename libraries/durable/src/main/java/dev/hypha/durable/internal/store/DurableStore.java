@@ -113,6 +113,10 @@ public final class DurableStore implements AutoCloseable {
         return new History(database);
     }
 
+    public DeletedCalls deletedCalls() {
+        return new DeletedCalls(database);
+    }
+
     public Undoing undoing() {
         return new Undoing(database);
     }

@@ -67,20 +67,12 @@ public final class Orders {
     public void delete(long seq, String id) {
         var _ = database.transaction(sql -> {
             var _ = lockEnded(sql, seq, id, "deleted");
-            boolean holdsKey = sql.exists(
-                    CompensationRow.BELOW
-                            + "SELECT 1 FROM family WHERE (SELECT state FROM $queue WHERE seq = family.seq) = 'dead'",
-                    seq);
-            if (CompensationRow.below(sql, seq).stream()
-                    .anyMatch(each -> holdsKey || each.call().isEmpty())) {
-                throw Errors.wrongState("the compensations of '" + id
-                        + "' have not run yet; see 'hypha durable timeline', and delete it later");
-            } else if (Successors.isAwaited(sql, seq)) {
+            if (Successors.isAwaited(sql, seq)) {
                 throw Errors.wrongState(
                         "'" + id
                                 + "' keeps messages for the next call of its id, which starts when this one has succeeded or is cancelled; retry or cancel it instead");
             }
-            deleteTrees(sql, new long[] {seq});
+            DeletedCalls.delete(sql, seq, id);
             return true;
         });
     }
@@ -91,6 +83,7 @@ public final class Orders {
     static Optional<String> lockEnded(Sql sql, long seq, String id, String verb) throws SQLException {
         long[] parent = sql.longs("SELECT parent FROM $calls WHERE seq = ? AND parent IS NOT NULL", seq);
         if (parent.length > 0
+                && parent[0] != DeletedCalls.PARENT
                 && !sql.exists("SELECT 1 FROM $outcomes WHERE seq = ? AND state <> 'SUCCEEDED' {lock}", parent[0])) {
             throw Errors.wrongState("the step '" + id + "' can only be " + verb + " while its parent has failed");
         }
@@ -98,6 +91,7 @@ public final class Orders {
         if (!sql.exists("SELECT 1 FROM $calls WHERE seq = ? {lock}", seq)) {
             throw Errors.unknown(id);
         }
+        DeletedCalls.refuseIfDeleted(sql, seq, id);
         if (LiveRow.lock(sql, seq).filter(row -> !row.isDead()).isPresent()) {
             throw Errors.wrongState("'" + id + "' has not ended, and cannot be " + verb + "; cancel it first");
         }

@@ -49,13 +49,20 @@ public final class Queries {
         return database.read(sql -> sql.first(CallRow.SELECT + "c.id = ?", CallRow::read, id));
     }
 
+    /// A call that has left its id to a successor, and is not deleted.
+    public Optional<CallRow> replaced(long seq, String id) {
+        return database.read(sql ->
+                sql.first(CallRow.SELECT + "c.id = ? AND c.parent IS NULL", CallRow::read, Names.endedId(seq, id)));
+    }
+
     /// Returns empty if the call is unknown.
     public Optional<Ending> ending(long seq, String id) {
         return database.read(sql -> sql.first(
                 """
                 SELECT function_name, o.result, o.failure,
                     (SELECT 1 FROM $queue WHERE seq = c.seq AND state <> 'dead') AS live
-                FROM $calls c LEFT JOIN $outcomes o ON o.seq = c.seq WHERE c.seq = ? AND c.id IN (?, ?)
+                FROM $calls c LEFT JOIN $outcomes o ON o.seq = c.seq
+                WHERE c.seq = ? AND (c.id = ? OR (c.id = ? AND c.parent IS NULL))
                 """,
                 row -> new Ending(
                         row.getString("function_name"),

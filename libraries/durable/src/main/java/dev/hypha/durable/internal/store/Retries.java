@@ -127,9 +127,10 @@ public final class Retries {
         }
         refuseUnless(force, id, compensationsOf(sql, seq));
         Set<Long> steps = new TreeSet<>(stepsWhere(sql, seq, "follows_parent = 1"));
-        for (long cause : sql.longs(
-                "SELECT seq FROM $outcomes WHERE state <> 'SUCCEEDED' AND seq = (SELECT cause FROM $outcomes WHERE seq = ?)",
-                seq)) {
+        for (long cause : sql.longs("""
+                SELECT seq FROM $outcomes o WHERE state <> 'SUCCEEDED' AND seq = (SELECT cause FROM $outcomes WHERE seq = ?)
+                AND NOT EXISTS (SELECT 1 FROM $calls WHERE seq = o.seq AND parent = ?)
+                """, seq, DeletedCalls.PARENT)) {
             refuseUnless(force, id, actsAfter(sql, seq, cause));
             steps.add(cause);
             // A lost one may have done its work.

@@ -18,6 +18,10 @@ import java.util.stream.LongStream;
 /// A workflow that has to wait is listed under the number 0, with the call that it waits for, and with its outermost
 /// workflow, which the retention must spare. The upkeep goes on from there.
 public final class Undoing {
+    /// A condition on `seq`: no workflow waits at or below this outermost call, and no successor behind it.
+    static final String IS_NOT_LISTED =
+            "CAST(seq AS text) NOT IN (SELECT CASE WHEN kind = 'undoing' THEN value ELSE name END FROM $waits WHERE seq = 0)";
+
     private final Database database;
 
     Undoing(Database database) {
@@ -86,7 +90,8 @@ public final class Undoing {
     }
 
     private static void await(Sql sql, long seq, long call) throws SQLException {
-        long outermost = sql.longs(CompensationRow.ABOVE + "SELECT COALESCE(min(seq), ?) FROM family", seq, seq)[0];
+        long outermost = sql.longs(
+                        CompensationRow.ABOVE + "SELECT COALESCE(min(seq), ?) FROM family WHERE seq > 0", seq, seq)[0];
         sql.update("""
                 INSERT INTO $waits (seq, kind, name, expires, value) VALUES (0, 'undoing', ?, ?, ?)
                 ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires

@@ -101,7 +101,7 @@ public final class Upkeep {
     /// @return their number
     public int forget(Duration retention) {
         String old = "SELECT seq FROM $outcomes WHERE step = 0 AND state <> 'FAILED' AND ended <= {now} - ?"
-                + " AND CAST(seq AS text) NOT IN (SELECT CASE WHEN kind = 'undoing' THEN value ELSE name END FROM $waits WHERE seq = 0)"
+                + " AND " + Undoing.IS_NOT_LISTED
                 + " ORDER BY ended LIMIT ? ";
         long millis = Millis.of(retention);
         if (!database.read(sql -> sql.exists(old, millis, 1))) {

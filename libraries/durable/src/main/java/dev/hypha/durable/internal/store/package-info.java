@@ -3,6 +3,8 @@
 /// A call has a row in `calls`, which makes its id unique. Until it has ended it has a row in
 /// `queue`, and afterwards one in `outcomes`. So the table that changes all the time contains only unfinished calls.
 ///
+/// A call whose `parent` is 0 is deleted, and stays only for its compensations: see `DeletedCalls`.
+///
 /// The states of a row in `queue`:
 ///
 /// | state | meaning |

@@ -74,7 +74,7 @@ final class UpkeepLoop {
         if (released > 0) {
             context.cluster().wakeAll();
         }
-        int forgotten = attempt(() -> upkeep.forget(context.retention()));
+        int forgotten = attempt(() -> upkeep.forget(context.retention())) + attempt(store.deletedCalls()::removeUndone);
         if (System.nanoTime() - countAt >= 0) {
             long began = System.nanoTime();
             countAt = began + COUNT_PERIOD_NANOS;
