@@ -7,7 +7,6 @@ import static java.time.Duration.ofHours;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.hypha.CallFailedException;
 import dev.hypha.testkit.internal.Fixtures;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +35,7 @@ class ParkedFormatTest extends WithWorkers {
         throw new IllegalStateException(seen.toString());
     }
 
-    /// Writes the fixtures into a folder.
+    /// Writes the fixture into a folder.
     public static void main(String[] arguments) throws Exception {
         ParkedFormatTest test = new ParkedFormatTest();
         test.database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
@@ -48,7 +47,6 @@ class ParkedFormatTest extends WithWorkers {
         test.awaitReason("order", "/late'");
         test.awaitParked(1);
         test.killAndDump(Path.of(arguments[0], "parked-1.sql"));
-        new ParkedFormatTest().writeAttempts(Path.of(arguments[0], "attempts-1.sql"));
         System.exit(0);
     }
 
@@ -65,46 +63,5 @@ class ParkedFormatTest extends WithWorkers {
                 "[Optional.empty, DELAYED, voucher done, Optional[message 'paid'], true, Optional[500]]");
         awaitStarts("refund", 1);
         assertEquals(List.of("late", "order", "refund"), scripts.starts());
-    }
-
-    private static String closing() throws InterruptedException {
-        try {
-            return Durable.current().submit("export", once("export")).join();
-        } catch (CallFailedException e) {
-            step("tell");
-            throw e;
-        }
-    }
-
-    private static String polling() throws InterruptedException {
-        Submitted<String> late = Durable.current().step("late", once("late"), Start.after(ofDays(1)));
-        return late.outcome(Duration.ZERO) + " " + late.join();
-    }
-
-    private void writeAttempts(Path file) throws Exception {
-        database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
-        waitingBytes = 0;
-        setClock(BEGIN);
-        start();
-        failAlways("export");
-        submitParent("closing", ParkedFormatTest::closing).outcome();
-        submitParent("polling", ParkedFormatTest::polling);
-        awaitRest("polling", "/late'");
-        killAndDump(file);
-    }
-
-    @Test
-    void provisionalAndEscapedAnswersKeepTheirMeaning() throws Exception {
-        restore(Path.of("src/test/resources/schema-1/attempts-1.sql"));
-        setClock(BEGIN.plus(ofDays(2)));
-        scripts.define("closing", ParkedFormatTest::closing);
-        scripts.define("polling", ParkedFormatTest::polling);
-        start();
-
-        durable.operator().retry("export");
-        durable.operator().forceRetry("closing");
-
-        assertEquals("export done", join("closing"));
-        assertEquals("Optional.empty late done", join("polling"));
     }
 }

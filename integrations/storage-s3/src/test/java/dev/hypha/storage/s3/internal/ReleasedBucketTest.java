@@ -9,7 +9,6 @@ import dev.hypha.graph.GraphJob;
 import dev.hypha.graph.algorithms.ConnectedComponents;
 import dev.hypha.graph.internal.BucketSink;
 import dev.hypha.spi.internal.ObjectPath;
-import dev.hypha.spi.internal.StoredObject;
 import dev.hypha.storage.s3.S3Storage;
 import dev.hypha.stream.RunningStream;
 import dev.hypha.stream.StreamJob;
@@ -18,13 +17,11 @@ import dev.hypha.stream.connect.TextLines;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,13 +43,7 @@ class ReleasedBucketTest {
         Copying.put(TOP.resolve("in/earlier"), EARLIER);
         copyUntil(EARLIER);
         writeComponents(3);
-        for (StoredObject each : Server.store().list(TOP)) {
-            Path file = Path.of(arguments[0], TOP.relativize(each.path()));
-            Files.createDirectories(file.getParent());
-            try (InputStream in = Server.store().open(each, 0)) {
-                Files.copy(in, file);
-            }
-        }
+        BucketFixtures.download(TOP, Path.of(arguments[0]));
     }
 
     private static void copyUntil(List<String> published) throws Exception {
@@ -85,7 +76,7 @@ class ReleasedBucketTest {
     void aStreamRepeatsNothingAndAGraphReplacesItsResults(Path fixture, @TempDir Path folder) throws Exception {
         S3Storage.configure(Server.settings());
         Fixtures.unpack(fixture, folder);
-        upload(folder);
+        BucketFixtures.upload(folder, TOP);
         assertEquals(EARLIER, Server.lines(TOP.resolve("out")));
         Server.store().delete(Server.results(TOP.resolve("out"))); // as a consumer does
 
@@ -99,20 +90,5 @@ class ReleasedBucketTest {
                 Server.results(TOP.resolve("components")).stream()
                         .map(TOP::relativize)
                         .toList());
-    }
-
-    private static void upload(Path folder) throws IOException {
-        Server.store()
-                .delete(Server.store().list(TOP).stream()
-                        .map(StoredObject::path)
-                        .toList());
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path each : files.filter(Files::isRegularFile).toList()) {
-                Server.store()
-                        .save(
-                                TOP.resolve(folder.relativize(each).toString().replace('\\', '/')),
-                                Files.readAllBytes(each));
-            }
-        }
     }
 }

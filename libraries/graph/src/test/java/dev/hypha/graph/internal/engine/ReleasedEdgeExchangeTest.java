@@ -1,10 +1,7 @@
 package dev.hypha.graph.internal.engine;
 
-import static dev.hypha.graph.internal.EngineAccess.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hypha.graph.ColumnReader;
-import dev.hypha.graph.ColumnWriter;
 import dev.hypha.graph.Direction;
 import dev.hypha.graph.EdgeListSource;
 import dev.hypha.graph.internal.Links;
@@ -15,13 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,41 +55,6 @@ class ReleasedEdgeExchangeTest {
         }
     }
 
-    /// Passes batches as hexadecimal texts, and keeps those that it has sent.
-    private static final class RecordedLinks implements Links {
-        final List<String> sent = new ArrayList<>();
-        private final int other;
-        private final ColumnWriter writer;
-        private final ColumnReader reader;
-
-        RecordedLinks(int worker, BlockingQueue<String> in, Consumer<String> out) {
-            other = 1 - worker;
-            writer = access().writerInto(batch -> {
-                byte[] bytes = new byte[batch.remaining()];
-                batch.get(bytes);
-                sent.add(HexFormat.of().formatHex(bytes));
-                out.accept(sent.getLast());
-                return batch;
-            });
-            reader = access().readerFrom((used, _) ->
-                    used.clear().put(HexFormat.of().parseHex(in.take())).flip());
-        }
-
-        @Override
-        public void exchange(Sender sender, Receiver receiver) throws IOException, InterruptedException {
-            sender.to(other, writer);
-            receiver.from(other, reader);
-        }
-
-        @Override
-        public long bytesSent() {
-            return access().bytes(writer);
-        }
-
-        @Override
-        public void close() {}
-    }
-
     /// Writes the fixture into a folder: for each case its name, and the batches of either worker.
     public static void main(String[] arguments) throws Exception {
         Path folder = Fixtures.scratch();
@@ -124,18 +84,16 @@ class ReleasedEdgeExchangeTest {
             String[] cells = line.split("\t", 3);
             Case each = Case.valueOf(cells[0]);
             for (int worker = 0; worker < 2; worker++) {
-                BlockingQueue<String> own = batches(cells[1 + worker]);
+                BlockingQueue<String> own = RecordedLinks.batches(cells[1 + worker]);
                 Links links = new RecordedLinks(
-                        worker, batches(cells[2 - worker]), batch -> assertEquals(own.poll(), batch, cells[0]));
+                        worker,
+                        RecordedLinks.batches(cells[2 - worker]),
+                        batch -> assertEquals(own.poll(), batch, cells[0]));
 
                 assertEquals(
                         each.load(folder, worker, Optional.empty()), each.load(folder, worker, Optional.of(links)));
                 assertEquals(List.of(), List.copyOf(own), cells[0]);
             }
         }
-    }
-
-    private static BlockingQueue<String> batches(String cell) {
-        return new LinkedBlockingQueue<>(List.of(cell.split(" ", -1)));
     }
 }

@@ -9,22 +9,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.TaskContext;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Fixtures;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// Histories, markers, replies, remembered keys, successors and held keys are read as they were first stored.
+/// Histories, markers, replies, remembered keys, successors and held keys are read as a release has stored them.
 @Timeout(180)
-class HistoryFormatTest extends WithWorkers {
+class ReleasedHistoryTest extends WithWorkers {
     private static final Instant BEGIN = Instant.parse("2060-01-01T00:00:00Z");
     private static final Start KEYED = Start.NOW.limitedBy("tenant", "acme");
 
-    /// Writes the fixture into a folder.
+    /// Writes the fixtures into a folder.
     public static void main(String[] arguments) throws Exception {
-        new HistoryFormatTest().write(Path.of(arguments[0], "history-1.sql"));
+        new ReleasedHistoryTest()
+                .write(
+                        TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db")),
+                        Path.of(arguments[0], "history-sqlite.sql"));
+        new ReleasedHistoryTest().write(TestDatabase.postgres(), Path.of(arguments[0], "history-postgres.sql"));
         System.exit(0);
     }
 
@@ -54,8 +61,8 @@ class HistoryFormatTest extends WithWorkers {
         });
     }
 
-    private void write(Path file) throws Exception {
-        database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
+    private void write(TestDatabase empty, Path file) throws Exception {
+        database = empty;
         waitingBytes = 0;
         setClock(BEGIN);
         define();
@@ -73,9 +80,25 @@ class HistoryFormatTest extends WithWorkers {
         killAndDump(file);
     }
 
-    @Test
-    void eachRowKeepsItsMeaning() throws Exception {
-        restore(Path.of("src/test/resources/schema-1/history-1.sql"));
+    static List<Path> fixtures() throws IOException {
+        return Fixtures.named("history-sqlite.sql");
+    }
+
+    static List<Path> postgresFixtures() throws IOException {
+        return Fixtures.named("history-postgres.sql");
+    }
+
+    @ParameterizedTest
+    @MethodSource("postgresFixtures")
+    @Tag("process")
+    void eachRowKeepsItsMeaningOnPostgres(Path fixture) throws Exception {
+        eachRowKeepsItsMeaning(fixture);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void eachRowKeepsItsMeaning(Path fixture) throws Exception {
+        restore(fixture);
         setClock(BEGIN.plus(ofHours(1)));
         define();
         start();
