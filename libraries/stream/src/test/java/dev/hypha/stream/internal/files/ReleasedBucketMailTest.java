@@ -25,7 +25,8 @@ class ReleasedBucketMailTest {
                     .goneSince(500_000))
             .toList();
     private static final List<BucketMail> MAIL = List.of(
-            new BucketMail(List.of(LISTED), true, GONE, false), new BucketMail(List.of(), false, List.of(), true));
+            new BucketMail(List.of(LISTED), true, GONE, false, false),
+            new BucketMail(List.of(), false, List.of(), true, false));
 
     /// Writes the fixture into a folder, with one mail in each line.
     public static void main(String[] arguments) throws IOException {
