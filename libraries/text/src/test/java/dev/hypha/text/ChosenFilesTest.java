@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,9 +33,14 @@ class ChosenFilesTest {
 
     private void assertRefused(String path, String... words) {
         assertHas(
-                assertThrows(FileSet.Refusal.class, () -> list(path).checkLogs())
+                assertThrows(FileSet.Refusal.class, () -> list(path).checkLogs(_ -> true))
                         .getMessage(),
                 words);
+    }
+
+    private void assertNoted(String path, String... words) throws IOException {
+        list(path).checkLogs(_ -> true);
+        assertHas(list(path).notesOnLogs().toString(), words);
     }
 
     @ParameterizedTest
@@ -60,11 +66,12 @@ class ChosenFilesTest {
         write("d=a b/0.parquet", "1");
         write("d=c/0.parquet", "1");
         write("_delta_log/0.json", "{'add':{'path':'d=a%20b/0.parquet'}}\n{'add':{'path':'d=c/0.parquet'}}");
-        assertHas(list("").checkLogs().toString(), "Delta");
+        assertNoted("", "Delta");
         write("_delta_log/1.json", "{'remove':{'path':'d=a%20b/0.parquet'}}");
         List.of("", "d=a b", "d=*/*.parquet").forEach(path -> assertRefused(path, "Delta", "d=a b/0.parquet"));
+        list("").checkLogs("d=c"::equals);
         Files.delete(folder.resolve("d=a b/0.parquet"));
-        assertHas(list("").checkLogs().toString(), "Delta");
+        assertNoted("", "Delta");
         write("_delta_log/2.json", "{'add':{'path':'d=c/0.parquet','deletionVector':{'cardinality':1}}}");
         assertRefused("", "d=c/0.parquet");
     }
@@ -77,16 +84,60 @@ class ChosenFilesTest {
         write("data/1.parquet", "1");
         write("metadata/v9.metadata.json", metadata.formatted(2));
         assertEquals(2, list("").files().size());
-        assertHas(list("").checkLogs().toString(), "Iceberg");
+        assertNoted("", "Iceberg");
         write("metadata/v10.metadata.json", metadata.formatted(1));
         assertRefused("data", "Iceberg");
+    }
+
+    @Test
+    void icebergWithoutManifestsIsCleanOnceTheCompactedFilesAreGone() throws IOException {
+        write("data/d=1/new.parquet", "1");
+        write("data/d=2/new.parquet", "1");
+        write(
+                "metadata/v1.metadata.json",
+                "{'current-snapshot-id':7,'snapshots':[{'snapshot-id':7,'summary':{'deleted-data-files':'2','total-data-files':'2'}}]}");
+        assertNoted("data/d=1", "Iceberg");
+        assertNoted("data/d=1/*.parquet", "Iceberg");
+        write("data/d=1/old.parquet", "1");
+        assertRefused("data/d=1", "Iceberg");
+    }
+
+    /// Iceberg 1.6.1 has written this log: `d=1` is compacted, `d=2` is unchanged, and `d=3` has a file of deletes.
+    @Test
+    void theManifestsOfIcebergSayWhichPartitionsHaveRemovedRows() throws Exception {
+        Path metadata = Files.createDirectory(folder.resolve("metadata"));
+        try (Stream<Path> log =
+                Files.list(Path.of(getClass().getResource("/iceberg").toURI()))) {
+            for (Path each : log.toList()) {
+                Files.copy(each, metadata.resolve(each.getFileName().toString()));
+            }
+        }
+        for (String each : List.of("d=1/old", "d=1/new", "d=2/old", "d=3/old")) {
+            write("data/" + each + ".parquet", "1");
+        }
+        assertNoted("data/d=2", "Iceberg");
+        assertRefused("data/d=1", "d=1/old.parquet");
+        assertRefused("data/d=3", "has removed rows in the partition of data/d=3");
+        Files.delete(folder.resolve("data/d=1/old.parquet"));
+        list("").checkLogs(each -> !each.endsWith("d=3"));
+    }
+
+    @Test
+    void theLogOfSparkGivesOnlyANote() throws IOException {
+        write("d=1/part-0.csv", "1");
+        write("d=1/part-1.csv", "1");
+        write("_spark_metadata/0", "v1\n{'path':'file:/t/d=1/part-0.csv','action':'add'}");
+        assertEquals(2, list("").files().size());
+        for (String path : List.of("", "d=1", "d=*/part-*")) {
+            assertNoted(path, "_spark_metadata", "not committed");
+        }
     }
 
     @Test
     void hudiIsRefusedWithTwoVersionsOfAFile() throws IOException {
         write(".hoodie/hoodie.properties", "hoodie.table.name=t");
         write("f-0_0-1-2_20260301.parquet", "1");
-        assertHas(list("").checkLogs().toString(), "Hudi");
+        assertNoted("", "Hudi");
         write("f-0_0-3-4_20260302.parquet", "1");
         assertRefused("", "Hudi", "f-0");
     }
@@ -95,6 +146,6 @@ class ChosenFilesTest {
     void aFolderThatIsOnlyNamedLikeALogIsRead() throws IOException {
         write("metadata/a.csv", "1");
         assertEquals(1, list("").files().size());
-        assertEquals(List.of(), list("").checkLogs());
+        assertEquals(List.of(), list("").notesOnLogs());
     }
 }

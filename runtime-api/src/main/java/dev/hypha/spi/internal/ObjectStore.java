@@ -115,6 +115,9 @@ public interface ObjectStore {
     /// The open uploads of one object, without their parts.
     List<Upload> uploads(ObjectPath path) throws IOException;
 
+    /// The most bytes that the [#copies] in use may have together.
+    long copiedBytesMax();
+
     /// Returns copies of objects on this machine, and downloads those that it lacks.
     ObjectCopies copies(List<StoredObject> objects) throws IOException;
 }

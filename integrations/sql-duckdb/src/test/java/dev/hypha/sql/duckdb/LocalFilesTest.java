@@ -367,6 +367,12 @@ class LocalFilesTest {
  a,kg↵"3,17",1.250↵ § § decimal=point § kg § 1.25 § compares as text
  a,b↵1,9/30/2026 9:05↵ § § § a § 1 § column b compares as text
  {"a":9}↵{"a":"25"}↵ § § § count(a) § 2 § column a compares as text
+ {"a":"9"}↵{"a":"100"}↵ § § § max(a) § 9 § column a holds numbers as text
+ {"a":"9"}↵{"a":"100"}↵ § § § count(*) filter (a > '5') § 1 § column a holds numbers as text
+ {"a":"9"}↵{"a":"100"}↵ § § § first(a order by a) § 100 § column a holds numbers as text
+ {"a":"9"}↵{"a":"100"}↵ § § § max(a::bigint), count(distinct a) § 100 2 §
+ {"a":"9"}↵{"a":"100"}↵ § a varchar § § max(a) § 9 §
+ {"a":"10115"}↵{"a":""}↵{"a":"01067"}↵ § § § max(a) § 10115 §
  {"a":{"m":"GET"}}↵ § § § a.m::varchar § "GET" § (a->>'name')
  {"a":{"m":"GET"}}↵ § § § a->>'m' § GET §
  {"a":[10,20]}↵ § § § len(a) § 7 § json_array_length
@@ -404,6 +410,25 @@ class LocalFilesTest {
                 .query("select " + items + " from t");
         assertEquals(expected, rows(result));
         assertHas(result.report().notes(), Objects.toString(note, "[]"));
+    }
+
+    @Test
+    void numbersInStringsGetANoteWhereTheirOrderMatters() throws Exception {
+        Sql sql = on(csv("{\"a\":\"9\",\"b\":1}\n{\"a\":\"100\",\"b\":2}\n"));
+        for (String query : List.of(
+                "select b, a from t order by 2",
+                "from t order by all",
+                "select max(x) from (select a as x from t)",
+                "select arg_max(b, a) from t",
+                "select rank() over (order by t.a) from t",
+                "select b from t where a between '1' and '5'")) {
+            assertHas(query + sql.query(query).report().notes(), "numbers as text", "a::bigint");
+        }
+        for (String query :
+                List.of("from t where a = '9'", "select b, a from t order by 1", "select arg_max(a, b) from t")) {
+            assertEquals(List.of(), sql.query(query).report().notes(), query);
+        }
+        assertHas(EachPath.answer(sql, "select sum(a) from t"), "HYP-SQL-", "numbers as text");
     }
 
     @Test

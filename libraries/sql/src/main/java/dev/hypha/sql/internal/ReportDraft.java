@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The report of a query that is running. Not thread safe.
 public final class ReportDraft {
@@ -23,6 +24,7 @@ public final class ReportDraft {
     private final Map<List<String>, SqlReport.Missing> missing = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final Map<String, String> columnsByNote = new LinkedHashMap<>();
+    private final Set<String> notesOnErrors = new LinkedHashSet<>();
     private final List<SqlReport.Step> steps = new ArrayList<>();
 
     public void missing(String table, String source, String reason) {
@@ -47,12 +49,20 @@ public final class ReportDraft {
         columnsByNote.put(text, column);
     }
 
+    /// Adds a note to an error, whichever columns the query names.
+    public void explainErrors(String text) {
+        notesOnErrors.add(text);
+    }
+
     /// Adds the notes on some columns to an error, which has no report. They stand above its place in the query.
     public SqlException explained(SqlException error, Predicate<String> isNamed) {
-        String added = columnsByNote.entrySet().stream()
-                .filter(each -> isNamed.test(each.getValue()))
+        String added = Stream.concat(
+                        notesOnErrors.stream(),
+                        columnsByNote.entrySet().stream()
+                                .filter(each -> isNamed.test(each.getValue()))
+                                .map(Map.Entry::getKey))
                 .limit(ERROR_NOTES_MAX)
-                .map(each -> "\nnote: " + each.getKey())
+                .map(note -> "\nnote: " + note)
                 .collect(Collectors.joining());
         if (added.isEmpty()) {
             return error;

@@ -84,6 +84,7 @@ public final class SqlLibrary implements Library {
                 inspection("columns"),
                 inspection("prepare"),
                 inspection("prepare-query"),
+                inspection("prepare-partitions"),
                 inspection("read"),
                 DeclaredFunction.named(FUNCTIONS + "fragment"));
     }

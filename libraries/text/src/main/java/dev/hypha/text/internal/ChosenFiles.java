@@ -49,7 +49,10 @@ public final class ChosenFiles {
             }
         });
         if (lastOfFolders.values().stream().anyMatch(each -> each.below().endsWith(".parquet"))) {
-            candidates.lookAround(set.showsTop());
+            candidates.lookAround(set.showsTop(), List.of(TableFormat.values()));
+        } else if (lastOfFolders.values().stream()
+                .anyMatch(each -> FileChoice.nameOf(each.below()).startsWith("part-"))) {
+            candidates.lookAround(set.showsTop(), List.of(TableFormat.SPARK)); // the only one that writes text
         }
         logs = candidates.find();
         for (TableLog log : logs) {
@@ -121,34 +124,35 @@ public final class ChosenFiles {
         return notes;
     }
 
-    /// Returns a note for each log of a table that has some of the files.
-    ///
-    /// @throws FileSet.Refusal if a log shows that their rows would be wrong
-    public List<String> checkLogs() throws IOException {
-        List<String> notes = new ArrayList<>();
-        for (TableLog log : logs) {
-            List<String> paths = files.values().stream()
-                    .map(each -> candidates.resolve(each.below()))
-                    .filter(each -> log.governs(each) && !log.has(each))
-                    .toList();
-            if (!paths.isEmpty()) {
-                Optional<String> objection = log.objection(paths, isWhole());
-                if (objection.isPresent()) {
-                    throw new FileSet.Refusal(log + ". That log " + objection.get()
-                            + ", which would still count; export the current rows, or read all files with the option "
-                            + FileOptions.TABLE_LOG + "=ignore");
-                }
-                notes.add(log + ": all its files are read, also those that are not committed; the option "
-                        + FileOptions.TABLE_LOG + "=ignore hides this note");
-            }
-        }
-        return notes;
+    /// A note for each log of a table that has some of the files.
+    public List<String> notesOnLogs() {
+        return logs.stream()
+                .filter(log -> !filesOf(log, _ -> true).isEmpty())
+                .map(log -> log.note() + "; the option " + FileOptions.TABLE_LOG + "=ignore hides this note")
+                .toList();
     }
 
-    /// Whether no partition and no file of data can have been left out.
-    private boolean isWhole() {
-        return !hasTooMany
-                && !FileChoice.nameOf(set.top().replaceFirst("/+$", "")).contains("=")
-                && set.pattern().map(PathPattern::toString).orElse("").matches("[*/]*(\\.parquet)?");
+    /// Refuses files whose rows a log has removed.
+    ///
+    /// @param givesRows chooses among the folders
+    /// @throws FileSet.Refusal if the rows would be wrong
+    public void checkLogs(Predicate<String> givesRows) throws IOException {
+        for (TableLog log : logs) {
+            List<String> paths = filesOf(log, givesRows);
+            Optional<String> objection = paths.isEmpty() ? Optional.empty() : log.objection(paths);
+            if (objection.isPresent()) {
+                throw new FileSet.Refusal(log + ". That log " + objection.get()
+                        + ", which would still count; export the current rows, or read all files with the option "
+                        + FileOptions.TABLE_LOG + "=ignore");
+            }
+        }
+    }
+
+    private List<String> filesOf(TableLog log, Predicate<String> isWanted) {
+        return files.values().stream()
+                .filter(each -> isWanted.test(each.folder()))
+                .map(each -> candidates.resolve(each.below()))
+                .filter(each -> log.governs(each) && !log.has(each))
+                .toList();
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /// The options of a table that concern the choice of its files.
 ///
 /// @param prunes whether partitions that a query does not need stay unread; empty if the user has not said
-/// @param checksLogs whether a log of Delta, Iceberg or Hudi gives a note or a refusal
+/// @param checksLogs whether a log of Delta, Iceberg, Hudi or Spark gives a note or a refusal
 public record FileOptions(Optional<Boolean> prunes, boolean checksLogs) {
     public static final String PRUNE = "prune";
     public static final String TABLE_LOG = "table-log";

@@ -2,18 +2,15 @@ package dev.hypha.text.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.spi.internal.ObjectCopies;
 import java.io.IOException;
 import java.io.InputStream;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,12 +20,12 @@ import java.util.zip.GZIPInputStream;
 enum TableFormat {
     DELTA("Delta Lake", "_delta_log", "*.{json,parquet}"),
     ICEBERG("Iceberg", "metadata", "*.metadata.json{,.gz}"),
-    HUDI("Hudi", ".hoodie", "{,timeline/}{hoodie.properties,*commit}");
+    HUDI("Hudi", ".hoodie", "{,timeline/}{hoodie.properties,*commit}"),
+    SPARK("Spark", "_spark_metadata", "[0-9]*");
 
     private static final Pattern DELTA_ACTION =
             Pattern.compile("^\\s*\\{\\s*\"(add|remove)\".*?\"path\"\\s*:\\s*\"([^\"]*)\"");
     private static final Pattern DELETION_VECTOR = Pattern.compile("\"deletionVector\"\\s*:\\s*\\{");
-    private static final Pattern ICEBERG_REMOVAL = Pattern.compile("\"deleted-data-files\"\\s*:\\s*\"?[1-9]");
     private static final Pattern HUDI_FILE = Pattern.compile("(.+)_[0-9-]+_[0-9]+\\.\\w+");
     private static final Pattern HUDI_REPLACED = Pattern.compile("\"partitionToReplaceFileIds\"\\s*:\\s*\\{[^}]*");
 
@@ -48,36 +45,33 @@ enum TableFormat {
         return Stream.of(values()).filter(each -> each.folder.equals(folder)).findAny();
     }
 
-    /// The entries of a log that [#objection] reads.
-    List<ListedFile> needed(List<ListedFile> all) {
+    /// Says what a log shows about files that would give wrong rows.
+    ///
+    /// @param root the whole path of the table's folder
+    /// @param files their paths below it
+    Optional<String> objection(String root, List<ListedFile> log, List<String> files) throws IOException {
         return switch (this) {
-            case DELTA ->
-                all.stream()
-                        .filter(each -> each.below().matches("[0-9]+\\.json"))
-                        .toList();
-            case ICEBERG ->
-                List.of(Collections.max(
-                        all,
-                        Comparator.comparing(
-                                each -> new BigInteger(each.below().replaceFirst("(?s)v?([0-9]*).*", "0$1")))));
-            case HUDI ->
-                all.stream()
-                        .filter(each -> each.below().endsWith(".replacecommit"))
-                        .toList();
+            case DELTA -> {
+                try (ObjectCopies commits = copies(log, "[0-9]+\\.json")) {
+                    yield ofDelta(commits.paths(), files);
+                }
+            }
+            case ICEBERG -> new IcebergSnapshot(root, log).objection(files);
+            case HUDI -> {
+                try (ObjectCopies replacements = copies(log, ".*\\.replacecommit")) {
+                    yield ofHudi(replacements.paths(), files);
+                }
+            }
+            case SPARK -> Optional.empty();
         };
     }
 
-    /// @param files their paths below the table's folder
-    /// @param isWhole whether these are all files of the table
-    Optional<String> objection(List<Path> log, List<String> files, boolean isWhole) throws IOException {
-        return switch (this) {
-            case DELTA -> ofDelta(log, files);
-            case ICEBERG -> ofIceberg(text(log.getFirst()), files.size(), isWhole);
-            case HUDI -> ofHudi(log, files);
-        };
+    private static ObjectCopies copies(List<ListedFile> log, String names) throws IOException {
+        return ListedFile.copies(
+                log.stream().filter(each -> each.below().matches(names)).toList());
     }
 
-    private static String text(Path entry) throws IOException {
+    static String text(Path entry) throws IOException {
         try (InputStream raw = Files.newInputStream(entry);
                 InputStream in =
                         entry.toString().matches(".*\\.gz(\\.metadata\\.json)?") ? new GZIPInputStream(raw) : raw) {
@@ -100,37 +94,6 @@ enum TableFormat {
             removed.removeAll(added);
         }
         return files.stream().filter(removed::contains).findFirst().map(file -> "has removed rows of " + file);
-    }
-
-    /// The names of the files are in Avro, but the summary of each snapshot counts them.
-    private static Optional<String> ofIceberg(String metadata, int files, boolean isWhole) {
-        int current = Math.max(
-                0,
-                Pattern.compile("\"snapshot-id\"\\s*:\\s*"
-                                + number(metadata, "current-snapshot-id").orElse("") + "\\b[^{}]*\"summary\"")
-                        .matcher(metadata)
-                        .results()
-                        .mapToInt(MatchResult::end)
-                        .max()
-                        .orElse(metadata.lastIndexOf("\"summary\"")));
-        String summary = metadata.substring(current);
-        if (!number(summary, "total-delete-files").orElse("0").equals("0")) {
-            return Optional.of("has removed rows of its files");
-        }
-        Optional<Integer> surplus = number(summary, "total-data-files")
-                .map(total -> BigInteger.valueOf(files).compareTo(new BigInteger(total)));
-        boolean isClean = isWhole && surplus.equals(Optional.of(0));
-        return Optional.of("has removed files")
-                .filter(_ -> surplus.orElse(0) > 0
-                        || (!isClean && ICEBERG_REMOVAL.matcher(metadata).find()));
-    }
-
-    private static Optional<String> number(String json, String field) {
-        return Pattern.compile('"' + field + "\"\\s*:\\s*\"?([0-9]+)")
-                .matcher(json)
-                .results()
-                .map(each -> each.group(1))
-                .findFirst();
     }
 
     /// The versions of a file share the id with which their names begin.

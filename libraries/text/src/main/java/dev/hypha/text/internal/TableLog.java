@@ -1,6 +1,5 @@
 package dev.hypha.text.internal;
 
-import dev.hypha.spi.internal.ObjectCopies;
 import dev.hypha.spi.internal.ObjectStoreException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -9,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The log of a table of Delta, Iceberg or Hudi, in a folder or a bucket.
+/// The log of a table of Delta, Iceberg, Hudi or a stream of Spark, in a folder or a bucket.
 public final class TableLog {
     private final TableFormat format;
     private final String folder;
@@ -48,13 +47,21 @@ public final class TableLog {
     /// Says what the log shows about files that would give wrong rows.
     ///
     /// @param files the whole paths of those that would be read
-    /// @param isWhole whether no pattern or condition has left any out
-    Optional<String> objection(List<String> files, boolean isWhole) throws IOException {
-        List<String> own =
-                files.stream().map(each -> each.substring(root().length() + 1)).toList();
-        try (ObjectCopies copies = ListedFile.copies(format.needed(entries))) {
-            return format.objection(copies.paths(), own, isWhole);
-        }
+    Optional<String> objection(List<String> files) throws IOException {
+        return format.objection(
+                root(),
+                entries,
+                files.stream().map(each -> each.substring(root().length() + 1)).toList());
+    }
+
+    /// Whether its table may keep files whose rows have been removed. Spark's log only adds files.
+    public boolean removesRows() {
+        return format != TableFormat.SPARK;
+    }
+
+    /// Says what it means that the files are read without their log.
+    public String note() {
+        return this + ": all its files are read, also those that are not committed";
     }
 
     boolean governs(String file) {

@@ -8,13 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/// Finds the logs of Delta, Iceberg and Hudi around the files of one listing. Such a log says which files still belong
+/// Finds the logs of Delta, Iceberg, Hudi and Spark around the files of one listing. Such a log says which files belong
 /// to its table, and Hypha does not follow it. Not thread safe.
 public final class TableLogs {
-    private static final Pattern IN_LOG =
-            Pattern.compile("(?s)((?:[^._/][^/]*/)*?)(_delta_log|\\.hoodie|metadata(?=/[^/]*\\.metadata\\.json))/.*");
+    private static final Pattern IN_LOG = Pattern.compile(
+            "(?s)((?:[^._/][^/]*/)*?)(_delta_log|_spark_metadata|\\.hoodie|metadata(?=/[^/]*\\.metadata\\.json))/.*");
 
     private final String top;
 
@@ -33,7 +32,10 @@ public final class TableLogs {
     }
 
     void noticeFile(String below) {
-        if (below.contains("_delta_log/") || below.contains(".hoodie/") || below.contains(".metadata.json")) {
+        if (below.contains("_delta_log/")
+                || below.contains("_spark_metadata/")
+                || below.contains(".hoodie/")
+                || below.contains(".metadata.json")) {
             Matcher log = IN_LOG.matcher(below);
             if (log.matches()) {
                 noticeFolder(log.group(1) + log.group(2));
@@ -42,20 +44,20 @@ public final class TableLogs {
     }
 
     /// Adds the places that the listing has not shown: a path may name a partition or the folder `data` of a table.
-    void lookAround(boolean hasSeenTop) {
+    void lookAround(boolean hasSeenTop, List<TableFormat> formats) {
         String root = top;
         while (FileChoice.nameOf(root).matches("(?s).+=.*|data")
                 && !FileChoice.folderOf(root).endsWith("/")) {
             root = FileChoice.folderOf(root);
-            addRoot(root);
+            addRoot(root, formats);
         }
         if (!hasSeenTop) {
-            addRoot(top);
+            addRoot(top, formats);
         }
     }
 
-    private void addRoot(String root) {
-        Stream.of(TableFormat.values()).forEach(each -> candidates.add(root + "/" + each.folder));
+    private void addRoot(String root, List<TableFormat> formats) {
+        formats.forEach(each -> candidates.add(root + "/" + each.folder));
     }
 
     /// Lists the folders that may be logs, and returns those that are.

@@ -74,7 +74,8 @@ final class CatalogueRows {
                             table,
                             List.of(),
                             Optional.of(Set.of()),
-                            Session.Statement.of("DESCRIBE FROM " + SqlText.name(table), List.of()))
+                            Session.Statement.of("DESCRIBE FROM " + SqlText.name(table), List.of()),
+                            _ -> false)
                     .orElseThrow()) {
                 case Source.Local local -> local.common();
                 case Source.Remote remote -> remote.table().columns();

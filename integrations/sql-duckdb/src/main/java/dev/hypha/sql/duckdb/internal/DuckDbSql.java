@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 record DuckDbSql(Engines engines, Terms terms) implements Sql {
     private static final long RESULT_BYTES_MAX =
             Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
+
+    /// The failures that a partition can cause without giving a row.
+    private static final Set<SqlException.Kind> OF_OTHER_PARTITIONS =
+            Set.of(SqlException.Kind.WRONG, SqlException.Kind.FILE, SqlException.Kind.TOO_LARGE);
 
     /// About what an object and the reference to it take.
     private static final int OBJECT_BYTES = 32;
@@ -78,36 +83,27 @@ record DuckDbSql(Engines engines, Terms terms) implements Sql {
         Deadline deadline = Deadline.in(terms.within);
         SqlException failure;
         try (Session session = engines.forQueries().borrow(deadline, terms.progress);
-                QueryTables tables = new QueryTables(engines, terms, session, true)) {
+                QueryTables tables = new QueryTables(engines, terms, session, Optional.empty())) {
             QueryRun run = new QueryRun(session, tables, ParsedQuery.of(session, text, values));
             try {
                 return run.run(terms, receiver);
             } catch (SqlException e) {
-                if (e.kind() != SqlException.Kind.WRONG || !tables.isTentative()) {
+                if (!OF_OTHER_PARTITIONS.contains(e.kind()) || !tables.mayGuess() || run.hasBegunResult()) {
                     throw e;
-                } else if (run.hasBegunResult()) {
-                    throw ofSomePartitions(e, "the option prune=no reads all");
                 }
                 failure = e;
             }
         }
-        // Other partitions may have the column that is missing, or give it the type that the query expects.
+        // A partition that the query does not need may have given a column a type with which it fails.
+        Optional<String> reason =
+                Optional.of(failure.reason().lines().findFirst().orElse(""));
         try (Session session = engines.forQueries().borrow(deadline, terms.progress);
-                QueryTables tables = new QueryTables(engines, terms, session, false)) {
+                QueryTables tables = new QueryTables(engines, terms, session, reason)) {
             return new QueryRun(session, tables, ParsedQuery.of(session, text, values)).run(terms, receiver);
         } catch (SqlException e) {
-            throw e.kind() == SqlException.Kind.WRONG
-                    ? e
-                    : ofSomePartitions(
-                            failure,
-                            "reading all has failed, and the option prune=yes does not try it: " + e.getMessage());
+            // Only the first error knows all columns. A table that was too large says nothing about the query.
+            throw e.kind() == SqlException.Kind.WRONG && failure.kind() == e.kind() ? failure : e;
         }
-    }
-
-    private static SqlException ofSomePartitions(SqlException failure, String remedy) {
-        return failure.kind()
-                .because(failure.reason() + "\nColumns and types come from the partitions that the query needs; "
-                        + remedy);
     }
 
     private Sql changing(Consumer<Terms> change) {

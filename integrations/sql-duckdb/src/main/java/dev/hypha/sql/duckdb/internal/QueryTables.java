@@ -6,6 +6,7 @@ import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.files.ClusterFiles;
 import dev.hypha.sql.duckdb.internal.files.ColumnUse;
+import dev.hypha.sql.duckdb.internal.files.Demand;
 import dev.hypha.sql.duckdb.internal.files.Engines;
 import dev.hypha.sql.duckdb.internal.files.LocalTables;
 import dev.hypha.sql.duckdb.internal.files.TableColumn;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,15 +37,16 @@ final class QueryTables implements AutoCloseable {
     private final Engines engines;
     private final Terms terms;
     private final Session session;
-    private final boolean prunes;
+    private final Optional<String> failure;
     private final ReportDraft report = new ReportDraft();
     private final Optional<QueryCalls> calls;
     private final List<LocalTables.Lease> leases = new ArrayList<>();
     private @Nullable ClusterFiles files;
+    private boolean mayGuess;
 
-    /// @param prunes whether columns may come from only the partitions that the query needs
-    QueryTables(Engines engines, Terms terms, Session session, boolean prunes) {
-        this.prunes = prunes;
+    /// @param failure see [Demand#failure]
+    QueryTables(Engines engines, Terms terms, Session session, Optional<String> failure) {
+        this.failure = failure;
         this.engines = engines;
         this.terms = terms;
         this.session = session;
@@ -53,9 +56,9 @@ final class QueryTables implements AutoCloseable {
         this.calls = terms.runtime.map(runtime -> new QueryCalls(runtime, terms.user, patience, session.deadline()));
     }
 
-    /// Whether partitions were left out that may have other columns or types.
-    boolean isTentative() {
-        return leases.stream().anyMatch(LocalTables.Lease::isTentative) || (files != null && files.isTentative());
+    /// Whether a second attempt could take the columns of a table from only the partitions that the query needs.
+    boolean mayGuess() {
+        return mayGuess || (files != null && files.mayGuess());
     }
 
     ReportDraft report() {
@@ -78,8 +81,8 @@ final class QueryTables implements AutoCloseable {
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         for (String name : query.tables()) {
-            Optional<Source> source =
-                    find(name.toLowerCase(Locale.ROOT), wanted, query.columnsOf(name), query.statement());
+            Optional<Source> source = find(
+                    name.toLowerCase(Locale.ROOT), wanted, query.columnsOf(name), query.statement(), query::orders);
             if (source.isEmpty()) {
                 Set<String> known = names().keySet();
                 throw query.unknown(name, known, files == null ? " without a cluster" : files.silence());
@@ -95,11 +98,18 @@ final class QueryTables implements AutoCloseable {
 
     /// @param wanted all names in the query
     /// @param used see [ParsedQuery#columnsOf]
-    Optional<Source> find(String name, List<String> wanted, Optional<Set<String>> used, Session.Statement query)
+    /// @param isOrdered see [ParsedQuery#orders]
+    Optional<Source> find(
+            String name,
+            List<String> wanted,
+            Optional<Set<String>> used,
+            Session.Statement query,
+            Predicate<String> isOrdered)
             throws InterruptedException {
+        Demand alone = new Demand(ColumnUse.of(used), Optional.of(query), failure, true);
         @Nullable FileTable given = terms.files.get(name);
         if (given != null) {
-            return Optional.of(open(given, used, query));
+            return Optional.of(open(given, alone, isOrdered));
         } else if (StateTables.CATALOGUE.contains(name)) {
             return Optional.of(new Source.Catalogue(CatalogueRows.columnsOf(name)));
         }
@@ -123,21 +133,26 @@ final class QueryTables implements AutoCloseable {
             TableRights.denial(calls().users(), name).ifPresent(why -> {
                 throw QueryCalls.denied(name, why);
             });
-            return Optional.of(open(own, used, query));
+            return Optional.of(open(own, alone, isOrdered));
         }
         session.report(new Progress(0, 0, "waiting for the columns of " + name));
-        return Optional.of(new Source.Remote(
-                all.describe(session, name, used, Optional.of(query).filter(_ -> prunes))));
+        Demand demand = new Demand(alone.use(), alone.query(), failure, isSame || holders.size() == 1);
+        return Optional.of(new Source.Remote(all.describe(session, name, demand, isOrdered)));
     }
 
-    private Source open(FileTable table, Optional<Set<String>> used, Session.Statement query)
-            throws InterruptedException {
-        ColumnUse use = ColumnUse.of(used);
-        LocalTables.Lease described =
-                engines.tables().open(table, use, Optional.of(query).filter(_ -> prunes), () -> session);
+    private Source open(FileTable table, Demand demand, Predicate<String> isOrdered) throws InterruptedException {
+        LocalTables.Lease described;
+        try {
+            described = engines.tables().open(table, demand, () -> session);
+        } catch (SqlException e) {
+            mayGuess |= e.kind() == SqlException.Kind.TOO_LARGE; // it may have ended this session
+            throw e;
+        }
         leases.add(described);
-        List<TableColumn> common = TableTypes.decide(session, List.of(described.facts()), report);
-        leases.add(engines.tables().reopen(table, described, use.withTypes(common), session));
+        mayGuess |= described.mayGuess();
+        described.guess().ifPresent(report::explainErrors);
+        List<TableColumn> common = TableTypes.decide(session, List.of(described.facts()), isOrdered, report);
+        leases.add(engines.tables().reopen(table, described, demand.use().withTypes(common), session));
         return new Source.Local(leases.getLast().table(), common);
     }
 

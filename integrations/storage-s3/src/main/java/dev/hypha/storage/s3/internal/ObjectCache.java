@@ -55,6 +55,10 @@ final class ObjectCache {
         this.settings = settings;
     }
 
+    long limit() {
+        return MemorySizes.parseBytes(settings.text(S3Library.CACHE_BYTES));
+    }
+
     ObjectCopies lend(List<StoredObject> objects, ObjectStore store) throws IOException {
         List<Copy> lent = reserve(objects);
         try {
@@ -78,7 +82,7 @@ final class ObjectCache {
     }
 
     private synchronized List<Copy> reserve(List<StoredObject> objects) throws IOException {
-        long limit = MemorySizes.parseBytes(settings.text(S3Library.CACHE_BYTES));
+        long limit = limit();
         Set<StoredObject> needed = new HashSet<>(objects);
         copies.values().stream().filter(each -> each.users > 0).forEach(each -> needed.add(each.object));
         long bytes = needed.stream().mapToLong(StoredObject::size).sum();

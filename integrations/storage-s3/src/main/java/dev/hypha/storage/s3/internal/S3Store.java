@@ -334,6 +334,11 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
+    public long copiedBytesMax() {
+        return cache.limit();
+    }
+
+    @Override
     public ObjectCopies copies(List<StoredObject> objects) throws IOException {
         return cache.lend(objects, this);
     }

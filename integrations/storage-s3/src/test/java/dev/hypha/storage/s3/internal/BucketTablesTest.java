@@ -82,10 +82,10 @@ class BucketTablesTest {
             assertEquals(
                     List.of(List.of(334L)),
                     sql.query("select count(*) from sales where shop = ?", 0).rows());
-            assertEquals(2, proxy.count(DOWNLOAD));
+            assertEquals(3 + 2, proxy.count(DOWNLOAD), "the footers, the partition and a sample");
             for (int each = 0; each < 2; each++) {
                 assertEquals(expected, sql.query(query).rows());
-                assertEquals(3, proxy.count(DOWNLOAD));
+                assertEquals(3 + 3, proxy.count(DOWNLOAD));
             }
         }
     }
@@ -105,10 +105,11 @@ class BucketTablesTest {
 
     @Test
     @Tag("trial")
-    void aQueryForOneOfManyDaysFetchesOneOtherObject() throws Exception {
+    void aQueryForOneOfManyDaysFetchesFootersAndOneOtherObject() throws Exception {
+        int days = Trial.size(30, 700);
         upload(
                 folder,
-                "SELECT i, DATE '2025-01-01' + i::int AS day FROM range(" + Trial.size(30, 700) + ") r(i)",
+                "SELECT i, DATE '2025-01-01' + i::int AS day FROM range(" + days + ") r(i)",
                 "parquet, PARTITION_BY day");
         try (Sql.Engine engine = Sql.startEngine(500_000_000)) {
             Sql sql = engine.local().with(FileTable.inBucket("t", top.toString()));
@@ -120,14 +121,14 @@ class BucketTablesTest {
                 assertEquals(
                         List.of(List.of(7L)),
                         sql.query("select i from t where " + condition).rows());
-                assertEquals(2, proxy.count(DOWNLOAD), condition);
+                assertEquals(days + 2, proxy.count(DOWNLOAD), condition);
             }
         }
     }
 
     @Test
-    void theClockChoosesPartitionsAndAMissingColumnIsLookedForInAll() throws Exception {
-        upload(folder, "SELECT 1 AS i, 5 AS rare, DATE '2001-01-01' AS day", "parquet, PARTITION_BY day");
+    void theClockChoosesPartitions() throws Exception {
+        upload(folder, "SELECT 1 AS i, DATE '2001-01-01' AS day", "parquet, PARTITION_BY day");
         upload(folder, "SELECT 2 AS i, DATE '2999-01-01' AS day", "parquet, PARTITION_BY day");
         Path config =
                 Files.writeString(folder.resolve("node.yaml"), "{cluster: test, sql: {tables: {t: '" + top + "'}}}");
@@ -144,18 +145,8 @@ class BucketTablesTest {
                 assertEquals(
                         List.of(List.of(1L)),
                         sql.query("select count(*) from t " + rest).rows());
-                assertEquals(1, proxy.count(DOWNLOAD), rest);
+                assertEquals(2 + 1, proxy.count(DOWNLOAD), rest);
             }
-            assertHas(
-                    sql.query("from t where day = '2999-01-01'")
-                            .report()
-                            .notes()
-                            .toString(),
-                    "prune=no");
-            assertEquals(
-                    List.of(List.of(0L)),
-                    sql.query("select count(rare) from t where day = '2999-01-01'")
-                            .rows());
         }
     }
 
@@ -225,8 +216,8 @@ class BucketTablesTest {
             job.join();
             Server.put(top.resolve("earlier.jsonl"), "{\"page\":\"/\"}\n");
             SqlResult day = engine.local()
-                    .with(FileTable.inBucket("t", top.toString()))
-                    .query("select count(*) from t where day = '1970-01-02'");
+                    .with(FileTable.inBucket("t", top.toString()).withColumns("page varchar"))
+                    .query("select count(page) from t where day = '1970-01-02'");
             assertEquals(List.of(List.of(2L)), day.rows());
             assertHas(day.report().notes().toString(), "earlier.jsonl are in no folder of a day");
             assertEquals(2, proxy.count(DOWNLOAD + "jsonl.gz"));

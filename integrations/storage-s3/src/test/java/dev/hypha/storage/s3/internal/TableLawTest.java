@@ -17,6 +17,7 @@ import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A table has the rows, notes and errors of one small file when it is padded, compressed, split into files,
 /// reordered, queried again, spread over nodes, or put into a bucket. Only the places and examples in messages differ.
+/// A condition on its partitions chooses rows, and never columns, types or decimal signs.
 ///
 /// `-Dhypha.test.seed=N -Dhypha.sql.tables=1` repeats a table.
 @Tag("process")
@@ -43,6 +45,9 @@ class TableLawTest {
 
     /// The one exception: files that contradict each other keep their own decimal signs.
     private static final String CONTRADICTION = "the files disagree on the decimal sign";
+
+    private static final String FAILURE = "error: ";
+    private static final String GUESS = "only those that the query needs";
 
     @TempDir
     Path folder;
@@ -66,6 +71,7 @@ class TableLawTest {
             Sql sql = Sql.of(cluster.client()).strict().waiting(Duration.ofMinutes(1));
             for (Map.Entry<Long, UntidyTable> each : tables.entrySet()) {
                 check(sql, each.getKey(), each.getValue());
+                checkPartitions(sql, each.getKey(), each.getValue());
             }
         }
         System.out.println(TABLES + " tables, of which " + contradictions + " had files that contradict each other");
@@ -86,9 +92,11 @@ class TableLawTest {
         StringBuilder formats = new StringBuilder();
         tables.forEach((seed, table) -> {
             if (isSpread(seed)) {
-                paths.append(entry(seed, folder.resolve(seed + "/" + node).toString()));
-                columns.append(entry(seed, table.declared()));
-                formats.append(entry(seed, table.options()));
+                String days = "d" + seed;
+                paths.append(entry("t" + seed, folder.resolve(seed + "/" + node).toString()))
+                        .append(entry(days, folder.resolve(days + "/" + node).toString()));
+                columns.append(entry("t" + seed, table.declared())).append(entry(days, declaredOfDays(seed, table)));
+                formats.append(entry("t" + seed, table.options())).append(entry(days, table.options()));
             }
         });
         return ClusterConfig.load(
@@ -99,8 +107,8 @@ class TableLawTest {
                 Map.of());
     }
 
-    private static String entry(long seed, String value) {
-        return value.isEmpty() ? "" : "t" + seed + ": '" + value + "', ";
+    private static String entry(String table, String value) {
+        return value.isEmpty() ? "" : table + ": '" + value + "', ";
     }
 
     private void check(Sql sql, long seed, UntidyTable table) throws Exception {
@@ -147,6 +155,74 @@ class TableLawTest {
                 return;
             }
         }
+    }
+
+    private static String declaredOfDays(long seed, UntidyTable table) {
+        return table.declared().isEmpty() && seed % 3 == 0 ? "a double" : table.declared();
+    }
+
+    /// The partitions are a stream's days on one node or on two, or objects of text or of Parquet.
+    private void checkPartitions(Sql sql, long seed, UntidyTable table) throws Exception {
+        String name = "d" + seed;
+        Path days = folder.resolve(name);
+        ObjectPath prefix = Server.newPrefix();
+        boolean isInBucket = seed % 2 == 1;
+        SplittableRandom random = new SplittableRandom(~seed);
+        List<byte[]> files = table.partitions(random);
+        for (int each = 0; each < files.size(); each++) {
+            String file = "day=%1$s/out.0.%1$s-T000000000.part0".formatted("2026-03-0" + (each + 1));
+            if (isInBucket) {
+                Server.store().save(prefix.resolve(file), seed % 4 == 1 ? files.get(each) : parquet(random));
+            } else {
+                Path path = days.resolve(isSpread(seed) && each == 1 ? "west" : "east")
+                        .resolve(file);
+                Files.createDirectories(path.getParent());
+                Files.write(path, files.get(each));
+            }
+        }
+        FileTable stored = (isInBucket ? FileTable.inBucket(name, prefix.toString()) : FileTable.of(name, days))
+                .withColumns(declaredOfDays(seed, table));
+        Sql byDefault = isSpread(seed) ? sql : sql.with(stored.withOptions(table.options()));
+        Sql unpruned = sql.with(stored.withOptions(table.options() + " prune=no"));
+        for (String items : List.of("a", "user", "*")) {
+            String query = "select %s from %s where day = '2026-03-02' order by %s"
+                    .formatted(items, name, items.equals("*") ? "all" : "1");
+            String actual = result(byDefault, query, isSpread(seed));
+            String expected = result(unpruned, query, isSpread(seed));
+            // Where all partitions give an error, some may give an answer that says so.
+            if (expected.startsWith(FAILURE)
+                    ? !actual.startsWith(FAILURE) && !actual.contains(GUESS)
+                    : !actual.equals(expected)) {
+                differences.add(
+                        "seed %d, %s:\nprune=no:   %s\nby default: %s".formatted(seed, query, expected, actual));
+            }
+        }
+    }
+
+    /// Returns the columns and rows with any note on a guess, or the error.
+    ///
+    /// @param isSpread whether the order of the columns depends on which node has which files
+    private static String result(Sql sql, String query, boolean isSpread) throws InterruptedException {
+        try {
+            SqlResult result = sql.query(isSpread ? query.replace("*", "a, b, day") : query);
+            return result.columns() + " " + result.rows() + " "
+                    + result.report().notes().stream()
+                            .filter(note -> note.contains(GUESS))
+                            .toList();
+        } catch (SqlException e) {
+            return FAILURE + e.getMessage();
+        }
+    }
+
+    private byte[] parquet(SplittableRandom random) throws Exception {
+        List<String> values = List.of("7", "7", "5000000000", "1.5", "'1.10'", "{'ms': 9}");
+        Path file = folder.resolve("partition.parquet");
+        try (var duck = DriverManager.getConnection("jdbc:duckdb:");
+                var statement = duck.createStatement()) {
+            statement.execute("COPY (SELECT %s AS a, 'x' AS %s) TO '%s'"
+                    .formatted(values.get(random.nextInt(values.size())), random.nextInt(3) == 0 ? "user" : "c", file));
+        }
+        return Files.readAllBytes(file);
     }
 
     private String answer(Sql sql, String query) throws InterruptedException {

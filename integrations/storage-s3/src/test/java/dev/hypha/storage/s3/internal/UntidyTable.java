@@ -73,14 +73,8 @@ record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows,
                         () -> pick(random, kinds) + (random.nextInt(5) == 0 ? "~" + pick(random, kinds) : ""))
                 .limit(3)
                 .toList();
-        List<List<String>> rows = new ArrayList<>();
-        for (int id = random.nextInt(10) == 0 ? 250 : random.nextInt(2, 9); id > 0; id--) {
-            rows.add(Stream.concat(
-                            Stream.of("r" + id),
-                            columns.stream().map(each -> pick(random, List.of(each.split("~", -1)))))
-                    .map(cell -> needsQuotes(cell, separator) ? '"' + cell.replace("\"", "\"\"") + '"' : cell)
-                    .toList());
-        }
+        List<List<String>> rows =
+                rows(random, random.nextInt(10) == 0 ? 250 : random.nextInt(2, 9), columns, separator);
         String options = random.nextInt(3) == 0 ? pick(random, OPTIONS) : "";
         if (separator.equals("\t")
                 && random.nextInt(4) == 0
@@ -93,6 +87,19 @@ record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows,
         }
         return new UntidyTable(
                 separator, true, rows, random.nextInt(5) == 0 ? "a " + pick(random, TYPES) : "", options);
+    }
+
+    /// @param columns the cells of which each column is made
+    private static List<List<String>> rows(SplittableRandom random, int count, List<String> columns, String separator) {
+        List<List<String>> rows = new ArrayList<>();
+        for (int id = count; id > 0; id--) {
+            rows.add(Stream.concat(
+                            Stream.of("r" + id),
+                            columns.stream().map(each -> pick(random, List.of(each.split("~", -1)))))
+                    .map(cell -> needsQuotes(cell, separator) ? '"' + cell.replace("\"", "\"\"") + '"' : cell)
+                    .toList());
+        }
+        return rows;
     }
 
     private static boolean needsQuotes(String cell, String separator) {
@@ -149,6 +156,22 @@ record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows,
                     pick(random, List.of("\n", "\n", "\r\n", " \n\n")));
             files.add(random.nextInt(4) == 0 ? compressed(text) : text);
             some.clear();
+        }
+        return files;
+    }
+
+    /// A file for each of three or four partitions, as different writers leave them. Each has this table's separator
+    /// and options, but columns may have other kinds of values and decimal signs, and `c` may be named `user`.
+    List<byte[]> partitions(SplittableRandom random) {
+        List<String> kinds = (separator.isEmpty() ? VALUES : CELLS).subList(0, random.nextBoolean() ? 5 : 10);
+        List<String> usual = Stream.generate(() -> pick(random, kinds)).limit(3).toList();
+        List<byte[]> files = new ArrayList<>();
+        for (int left = random.nextInt(3, 5); left > 0; left--) {
+            List<String> columns = usual.stream()
+                    .map(each -> random.nextInt(3) == 0 ? pick(random, kinds) : each)
+                    .toList();
+            String text = new String(text(rows(random, random.nextInt(1, 4), columns, separator), "x", "\n"), UTF_8);
+            files.add((random.nextInt(4) == 0 ? text.replaceAll("\\bc\\b", "user") : text).getBytes(UTF_8));
         }
         return files;
     }

@@ -9,6 +9,7 @@ import dev.hypha.text.TextRows;
 import dev.hypha.text.internal.ChosenFiles;
 import dev.hypha.text.internal.FileSet;
 import dev.hypha.text.internal.ListedFile;
+import dev.hypha.text.internal.TableLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,9 +72,13 @@ public record EdgeParts(TextEdges source, List<Path> edges, List<Path> vertices,
         } catch (FileSet.Refusal e) {
             throw new IOException(e.getMessage(), e);
         }
-        if (!chosen.logs().isEmpty()) {
-            throw new IOException(chosen.logs().getFirst() + "; export its current rows as CSV");
-        } else if (chosen.hasTooMany()) {
+        for (TableLog log : chosen.logs()) {
+            if (log.removesRows()) {
+                throw new IOException(log + "; export its current rows as CSV");
+            }
+            notes.add(log.note());
+        }
+        if (chosen.hasTooMany()) {
             throw new IOException(path + " has more than " + ChosenFiles.FILES_MAX
                     + " files; join some, or choose some by a pattern");
         } else if (chosen.files().isEmpty()) {

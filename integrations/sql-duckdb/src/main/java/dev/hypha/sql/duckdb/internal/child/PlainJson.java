@@ -160,9 +160,12 @@ final class PlainJson extends PlainScan {
             guess.count(lastEscape < from ? Look.of(bytes, from, to) : Look.ofEscaped(bytes, from, to));
             return true;
         }
-        boolean isDigits = to - from <= Forms.LENGTH_MAX && Bytes.digitsEnd(bytes, from) == to;
-        return guess.addIfKnown(
-                from == to ? Forms.EMPTY : isDigits ? Forms.QUOTED_DIGITS : Forms.ofTime(bytes, from, to));
+        if (from == to) {
+            return guess.addIfKnown(Forms.EMPTY);
+        }
+        return to - from <= Forms.LENGTH_MAX && Bytes.digitsEnd(bytes, from) == to
+                ? guess.addQuotedDigitsIfKnown(to - from)
+                : guess.addIfKnown(Forms.ofTime(bytes, from, to));
     }
 
     private void addNew(TypeGuess guess, int from, int to) throws IOException {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out what all values of a column could be. It sees each of them, so no later line can contradict it.
@@ -185,6 +186,12 @@ final class TypeGuess {
         return isKnown;
     }
 
+    /// Counts a string of JSON that has only digits, if its form is known. Otherwise the caller adds it at once.
+    boolean addQuotedDigitsIfKnown(int length) {
+        lengths |= 1L << length;
+        return addIfKnown(Forms.QUOTED_DIGITS);
+    }
+
     /// Counts a value if its form is known. Otherwise the caller adds it at once.
     boolean addIfKnown(int form) {
         if ((knownForms & form) != 0) {
@@ -294,7 +301,9 @@ final class TypeGuess {
                         typed,
                         missing,
                         words,
-                        !isSettled && (examples.containsKey(Trait.NUMBER) || examples.containsKey(Trait.CODE))
+                        !isSettled
+                                        && Stream.of(Trait.NUMBER, Trait.CODE, Trait.QUOTED_DIGITS)
+                                                .anyMatch(examples::containsKey)
                                 ? lengths
                                 : 0));
         char own = facts.ownReading().sign().orElse('.');

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,7 +32,7 @@ public final class ClusterFiles {
     private final ReportDraft report;
     private final Map<NodeId, FileFunctions.Listing> listings = new TreeMap<>();
     private final Map<NodeId, Failure> unanswered = new TreeMap<>();
-    private boolean isTentative;
+    private boolean mayGuess;
 
     /// A table of files on workers.
     ///
@@ -69,9 +70,9 @@ public final class ClusterFiles {
         return new FileFunctionsCatalogue();
     }
 
-    /// Whether a worker has described only some partitions of a table.
-    public boolean isTentative() {
-        return isTentative;
+    /// Whether a worker could describe a table by only the partitions that the query needs, and has not.
+    public boolean mayGuess() {
+        return mayGuess;
     }
 
     /// The tables that the user may read.
@@ -158,7 +159,9 @@ public final class ClusterFiles {
     }
 
     /// Asks the holders of a table for its columns. They read text files that are new to them.
-    public Spread describe(Session session, String table, Optional<Set<String>> used, Optional<Session.Statement> query)
+    ///
+    /// @param isOrdered see [TableTypes#decide]
+    public Spread describe(Session session, String table, Demand demand, Predicate<String> isOrdered)
             throws InterruptedException {
         List<NodeId> spares = new ArrayList<>(holders(table));
         boolean isSame = isSameOnAll(table);
@@ -166,26 +169,34 @@ public final class ClusterFiles {
         do {
             List<NodeId> asked = List.copyOf(isSame ? spares.subList(0, 1) : spares);
             spares.removeAll(asked);
-            answers = calls.ask(
-                    asked,
-                    node -> question(Objects.requireNonNull(listings.get(node)), table, used, query),
-                    timeForWork(calls.deadline()));
+            answers = calls.ask(asked, node -> question(listingOf(node), table, demand), timeForWork(calls.deadline()));
         } while (answers.answered().isEmpty() && !spares.isEmpty());
         answers.unanswered().forEach((node, failure) -> report.missing(table, node, failure.message()));
         report.requireSome(table, !answers.answered().isEmpty());
         List<TableFacts> facts = new ArrayList<>();
         List<TableFacts> onlyDeclared = new ArrayList<>();
         answers.answered().forEach((node, description) -> {
-            description.refusal().ifPresent(refusal -> {
-                throw refusal.from(node);
-            });
-            (description.lacksFiles() ? onlyDeclared : facts)
-                    .add(description.known().on(node));
+            FileFunctions.Listing worker = listingOf(node);
+            boolean isOlder = worker.prunes() && !worker.prunesExactly();
+            mayGuess |= isOlder || description.mayGuess();
+            if (description.refusal().isPresent()) {
+                SqlException refusal = description.refusal().get().from(node);
+                mayGuess |= refusal.kind() == SqlException.Kind.TOO_LARGE;
+                throw refusal;
+            } else if (isOlder && description.isTentative()) {
+                report.note("node " + node + " has guessed the columns of " + table
+                        + ", their types and decimal signs from the partitions that the query needs, because the query fails with all of them ("
+                        + demand.failure().orElse("") + "); declare them with sql.columns and the option 'decimal'");
+            }
+            TableFacts known = description.known().on(node);
+            if (description.isTentative()) {
+                known.notes().stream().filter(Pruning::isNoteOnGuess).forEach(report::explainErrors);
+            }
+            (description.lacksFiles() ? onlyDeclared : facts).add(known);
         });
         facts.addAll(onlyDeclared); // the files decide on the order of columns
-        List<TableColumn> columns = TableTypes.decide(session, facts, report);
+        List<TableColumn> columns = TableTypes.decide(session, facts, isOrdered, report);
         noteSharedFiles(table, answers.answered());
-        isTentative |= answers.answered().values().stream().anyMatch(FileFunctions.Description::isTentative);
         if (columns.stream().anyMatch(each -> each.type().contains(";"))) {
             throw SqlException.Kind.FILE.because(
                     "a type of " + table + " has a semicolon, which could end a statement; rename that field");
@@ -205,11 +216,20 @@ public final class ClusterFiles {
         return new Spread(table, columns, List.copyOf(answers.answered().keySet()), spares);
     }
 
-    private static Call<FileFunctions.Description> question(
-            FileFunctions.Listing worker, String table, Optional<Set<String>> used, Optional<Session.Statement> query) {
-        if (worker.prunes() && query.isPresent()) {
-            return FileFunctionsCalls.prepareQuery(
-                    table, used, query.get().sql(), Values.bytesOf(query.get().parameters()));
+    private FileFunctions.Listing listingOf(NodeId node) {
+        return Objects.requireNonNull(listings.get(node));
+    }
+
+    /// A worker of the fifth release guesses as soon as it knows the query, so it learns that only in a second attempt.
+    private static Call<FileFunctions.Description> question(FileFunctions.Listing worker, String table, Demand demand) {
+        Optional<Set<String>> used = demand.use().names();
+        Session.Statement query = demand.query().orElseThrow();
+        byte[] parameters = Values.bytesOf(query.parameters());
+        if (worker.prunesExactly()) {
+            return FileFunctionsCalls.preparePartitions(
+                    table, used, query.sql(), parameters, demand.failure(), demand.isAlone());
+        } else if (worker.prunes() && demand.failure().isPresent()) {
+            return FileFunctionsCalls.prepareQuery(table, used, query.sql(), parameters);
         }
         return worker.prepares() ? FileFunctionsCalls.prepare(table, used) : FileFunctionsCalls.columns(table);
     }

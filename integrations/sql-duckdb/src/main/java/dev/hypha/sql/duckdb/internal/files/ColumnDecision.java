@@ -127,9 +127,26 @@ final class ColumnDecision {
                         + "; declare its type, or varchar if that is meant");
     }
 
+    /// Warns of strings of JSON that are all digits. Most are ids, so this matters only to a query that orders them.
+    Optional<String> quotedNumbers() {
+        if (!has(Trait.QUOTED_DIGITS) || has(Trait.WORD) || whyText().isPresent() || counts().typed() == 0) {
+            return Optional.empty();
+        }
+        long lengths = counts().lengths() & ~1L; // without that of an empty string
+        return first(
+                        Trait.QUOTED_DIGITS,
+                        (file, _) -> "the column " + name + " holds numbers as text, because " + file
+                                + " has them in quotes, so '9' is greater than '100'; write " + name
+                                + "::bigint, or declare its type, or varchar if that is meant")
+                .filter(_ -> Long.bitCount(lengths) != 1);
+    }
+
+    private Counts counts() {
+        return guessed.stream().map(ColumnFacts::counts).reduce(Counts::plus).orElseThrow();
+    }
+
     private Optional<String> oddValue() {
-        Counts counts =
-                guessed.stream().map(ColumnFacts::counts).reduce(Counts::plus).orElseThrow();
+        Counts counts = counts();
         List<Trait> classes = CLASSES.stream().filter(this::has).toList();
         if (has(Trait.WORD)) {
             return place(Trait.WORD)

@@ -51,6 +51,8 @@ final class FileFunctions {
     /// @param prepares whether the worker has [#prepare], which the third release lacks
     /// @param buckets the paths of the tables that are in buckets
     /// @param prunes whether the worker has [#prepareQuery], which the fourth release lacks
+    /// @param prunesExactly whether the worker has [#preparePartitions]. The fifth release lacks it, and guesses in
+    ///     [#prepareQuery]
     record Listing(
             Map<String, Boolean> tables,
             Map<String, String> denied,
@@ -59,7 +61,8 @@ final class FileFunctions {
             Map<String, List<NodeId>> holders,
             boolean prepares,
             Map<String, String> buckets,
-            boolean prunes) {
+            boolean prunes,
+            boolean prunesExactly) {
         Listing {
             buckets = Objects.requireNonNullElse(buckets, Map.of());
             holders = Objects.requireNonNullElse(holders, Map.of()); // the third release sends none
@@ -83,6 +86,8 @@ final class FileFunctions {
 
     /// @param columns and `notes` serve older releases, which neither send nor read `facts`
     /// @param facts from [TableFacts#bytes]
+    /// @param isTentative whether columns have been guessed from some partitions
+    /// @param mayGuess see [LocalTables.Lease#mayGuess]
     @SuppressWarnings("ArrayRecordComponent") // it only carries the bytes, and is never compared
     record Description(
             List<TableColumn> columns,
@@ -90,7 +95,8 @@ final class FileFunctions {
             Optional<Refusal> refusal,
             List<Long> fingerprints,
             byte[] facts,
-            boolean isTentative) {
+            boolean isTentative,
+            boolean mayGuess) {
         Description {
             facts = Objects.requireNonNullElse(facts, new byte[0]);
             fingerprints = Objects.requireNonNullElse(fingerprints, List.of()); // the third release sends none
@@ -151,6 +157,7 @@ final class FileFunctions {
                 settings.tables().values().stream()
                         .filter(each -> tables.containsKey(each.name()) && ObjectPath.is(each.path()))
                         .collect(Collectors.toMap(FileTable::name, FileTable::path)),
+                true,
                 true);
     }
 
@@ -162,23 +169,36 @@ final class FileFunctions {
     /// Describes a table, and lets new text files be read for a query that uses some of its columns.
     @DistributedFunction(name = SqlLibrary.FUNCTIONS + "prepare", idempotent = true)
     static Description prepare(String table, Optional<Set<String>> used) throws InterruptedException {
-        return describe(table, used, Optional.empty());
+        return describe(table, new Demand(ColumnUse.of(used), Optional.empty(), Optional.empty(), false));
     }
 
-    /// The same for only those partitions that a query needs.
-    ///
-    /// @param parameters a list of `Values`
+    /// What the fifth release calls in place of [#preparePartitions].
     @DistributedFunction(name = SqlLibrary.FUNCTIONS + "prepare-query", idempotent = true)
     static Description prepareQuery(String table, Optional<Set<String>> used, String sql, byte[] parameters)
             throws InterruptedException {
-        return describe(table, used, Optional.of(Statement.of(sql, Values.readList(ByteBuffer.wrap(parameters)))));
+        return preparePartitions(table, used, sql, parameters, Optional.empty(), false);
     }
 
-    private static Description describe(String table, Optional<Set<String>> used, Optional<Statement> query)
+    /// The same as [#prepare] for a query that may need only some partitions; see [Demand].
+    ///
+    /// @param parameters a list of `Values`
+    @DistributedFunction(name = SqlLibrary.FUNCTIONS + "prepare-partitions", idempotent = true)
+    static Description preparePartitions(
+            String table,
+            Optional<Set<String>> used,
+            String sql,
+            byte[] parameters,
+            Optional<String> failure,
+            boolean isAlone)
             throws InterruptedException {
+        Statement query = Statement.of(sql, Values.readList(ByteBuffer.wrap(parameters)));
+        return describe(table, new Demand(ColumnUse.of(used), Optional.of(query), failure, isAlone));
+    }
+
+    private static Description describe(String table, Demand demand) throws InterruptedException {
         Engines engines = Engines.of(TaskContext.current().runtime());
         List<Session> borrowed = new ArrayList<>();
-        try (LocalTables.Lease open = engines.tables().open(allowed(engines, table), ColumnUse.of(used), query, () -> {
+        try (LocalTables.Lease open = engines.tables().open(allowed(engines, table), demand, () -> {
             if (borrowed.isEmpty()) {
                 borrowed.add(borrow(engines));
             }
@@ -192,9 +212,10 @@ final class FileFunctions {
                     Optional.empty(),
                     open.table().fingerprints(),
                     facts.bytes(),
-                    open.isTentative());
+                    open.guess().isPresent(),
+                    open.mayGuess());
         } catch (SqlException e) {
-            return new Description(List.of(), List.of(), Refusal.of(e), List.of(), new byte[0], false);
+            return new Description(List.of(), List.of(), Refusal.of(e), List.of(), new byte[0], false, false);
         } finally {
             borrowed.forEach(Session::close);
         }
@@ -216,8 +237,8 @@ final class FileFunctions {
                     throw SqlException.Kind.REFUSED.because("a fragment of " + table + " reads " + query.tables());
                 }
                 ColumnUse use = ColumnUse.of(query.columnsOf(table)).withTypes(columns);
-                try (LocalTables.Lease open =
-                        engines.tables().open(files, use, Optional.of(query.statement()), () -> session)) {
+                Demand demand = new Demand(use, Optional.of(query.statement()), Optional.empty(), false);
+                try (LocalTables.Lease open = engines.tables().open(files, demand, () -> session)) {
                     session.run("SET preserve_insertion_order = false");
                     session.restrictTo(open.table().paths());
                     String node = TaskContext.current().runtime().self().id().name();

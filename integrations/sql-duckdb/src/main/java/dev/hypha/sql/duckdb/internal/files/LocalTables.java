@@ -30,14 +30,23 @@ import org.jspecify.annotations.Nullable;
 public final class LocalTables {
     private static final int KEPT_MAX = 100;
 
+    final ParquetSchemas schemas = new ParquetSchemas();
+
     private final Supplier<Path> folder;
     private final Map<Key, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
 
     /// For each copy of text files, how many queries and slots use it.
     private final Map<Path, Integer> users = new HashMap<>();
 
-    /// @param isSample whether the files only tell which others a query needs
-    private record Key(FileTable table, ReadPath path, boolean isSample) {}
+    /// Which files of a table are opened. Each kind is kept by itself, so that a small one does not displace all files.
+    enum Extent {
+        ALL,
+        SOME,
+        /// Those that only tell which others a query needs.
+        SAMPLES
+    }
+
+    private record Key(FileTable table, ReadPath path, Extent extent) {}
 
     private static final class Slot {
         /// Lets one query read the files while others wait for it.
@@ -45,6 +54,9 @@ public final class LocalTables {
 
         @Nullable
         OpenTable latest;
+
+        /// In the slot of all files: whether the latest query has taken its columns from only the needed ones.
+        volatile boolean wasDescribedInPart;
     }
 
     /// Lends a session that is not restricted yet, the same one each time.
@@ -56,9 +68,15 @@ public final class LocalTables {
     /// A table whose copies stay until this is closed.
     public final class Lease implements AutoCloseable {
         private final OpenTable table;
+        private Extent extent = Extent.ALL;
         private Optional<ObjectCopies> downloads = Optional.empty();
         private List<String> notes = List.of();
-        private boolean isTentative;
+
+        /// Whether the files that are left out may have other columns.
+        boolean isPart;
+
+        boolean mayGuess;
+        Optional<String> guess = Optional.empty();
 
         private Lease(OpenTable table) {
             this.table = table;
@@ -67,17 +85,24 @@ public final class LocalTables {
 
         /// Those of the table, with the notes on the choice of its files.
         public TableFacts facts() {
-            TableFacts own = table.facts();
+            TableFacts own = table.facts(isPart);
             return new TableFacts(
                     own.stored(),
                     own.texts(),
                     own.appended(),
-                    Stream.concat(notes.stream(), own.notes().stream()).toList());
+                    Stream.of(notes.stream(), guess.stream(), own.notes().stream())
+                            .flatMap(each -> each)
+                            .toList());
         }
 
-        /// Whether partitions were left out that a failed query should get.
-        public boolean isTentative() {
-            return isTentative;
+        /// Whether a query that fails with these columns could get others from only the partitions that it needs.
+        public boolean mayGuess() {
+            return mayGuess;
+        }
+
+        /// The note on what has been guessed from some partitions.
+        public Optional<String> guess() {
+            return guess;
         }
 
         public OpenTable table() {
@@ -97,18 +122,31 @@ public final class LocalTables {
 
     /// Opens a table as its files are now.
     ///
-    /// @param query may choose among partitions
     /// @param sessions is asked only if files must be read, and before any lock is taken
     /// @throws SqlException if a file cannot be read
-    public Lease open(FileTable table, ColumnUse use, Optional<Session.Statement> query, Sessions sessions)
-            throws InterruptedException {
+    public Lease open(FileTable table, Demand demand, Sessions sessions) throws InterruptedException {
         try {
             TableFiles files = new TableFiles(table);
-            List<ListedFile> chosen =
-                    files.choose(query, sessions, (variant, samples) -> columnsOf(variant, samples, use, sessions));
-            Lease lease = fetch(new Key(files.table, ReadPath.current(), false), chosen, use, sessions);
-            lease.notes = files.notes;
-            lease.isTentative = files.isTentative;
+            Optional<Partitions> partitions =
+                    demand.query().isPresent() && (files.mayBePruned() || files.hasLogToCheck())
+                            ? Partitions.of(
+                                    files,
+                                    demand.query().get(),
+                                    sessions,
+                                    (variant, samples) -> columnsOf(variant, samples, demand.use(), sessions))
+                            : Optional.empty();
+            List<String> notes = files.notes();
+            if (files.hasLogToCheck()) {
+                checkLogs(files, partitions, demand);
+                notes.addAll(files.listed.notesOnLogs());
+            }
+            Lease lease = partitions.isPresent() && files.mayBePruned()
+                    ? new Pruning(this, files, partitions.get(), demand, sessions.get()).open()
+                    : fetch(files.table, Extent.ALL, files.all(files.listed), demand.use(), sessions, Pace.none());
+            lease.notes = notes;
+            if (!demand.hasTypes()) {
+                slotOf(new Key(files.table, ReadPath.current(), Extent.ALL)).wasDescribedInPart = lease.isPart;
+            }
             return lease;
         } catch (FileSet.Refusal e) {
             throw SqlException.Kind.FILE.because(String.valueOf(e.getMessage()));
@@ -120,24 +158,40 @@ public final class LocalTables {
         }
     }
 
+    /// Only the files that give rows matter. Without a query, the fragments that follow are checked.
+    private static void checkLogs(TableFiles files, Optional<Partitions> partitions, Demand demand)
+            throws IOException, InterruptedException {
+        if (partitions.isPresent()) {
+            partitions.get().listing().checkLogs(partitions.get().needed());
+        } else if (demand.query().isPresent()) {
+            files.listed.checkLogs(_ -> true);
+        }
+    }
+
+    boolean wasDescribedInPart(FileTable table) {
+        return slotOf(new Key(table, ReadPath.current(), Extent.ALL)).wasDescribedInPart;
+    }
+
     /// The files of other nodes may have given a column another type than these have.
     private List<TableColumn> columnsOf(FileTable table, List<ListedFile> samples, ColumnUse use, Sessions sessions)
             throws IOException, InterruptedException {
-        try (Lease lease = fetch(
-                new Key(table, ReadPath.current(), true), samples, ColumnUse.of(Optional.of(Set.of())), sessions)) {
+        try (Lease lease =
+                fetch(table, Extent.SAMPLES, samples, ColumnUse.of(Optional.of(Set.of())), sessions, Pace.none())) {
             Map<String, String> decided = use.types();
-            return TableTypes.decide(sessions.get(), List.of(lease.facts()), new ReportDraft()).stream()
+            return TableTypes.decide(sessions.get(), List.of(lease.facts()), _ -> false, new ReportDraft()).stream()
                     .map(each ->
                             new TableColumn(each.name(), decided.getOrDefault(each.key(), each.type()), each.guessed()))
                     .toList();
         }
     }
 
-    private Lease fetch(Key key, List<ListedFile> files, ColumnUse use, Sessions sessions)
+    Lease fetch(FileTable table, Extent extent, List<ListedFile> files, ColumnUse use, Sessions sessions, Pace pace)
             throws IOException, InterruptedException {
         ObjectCopies copies = ListedFile.copies(files);
         try {
-            Lease lease = open(key, DataFile.of(files, copies), use, sessions);
+            Lease lease =
+                    open(new Key(table, ReadPath.current(), extent), DataFile.of(files, copies), use, sessions, pace);
+            lease.extent = extent;
             lease.downloads = Optional.of(copies);
             return lease;
         } catch (Throwable e) {
@@ -154,10 +208,11 @@ public final class LocalTables {
             return described.table.serves(use, ReadPath.current())
                     ? new Lease(described.table)
                     : open(
-                            new Key(described.table.definition(), ReadPath.current(), false),
+                            new Key(described.table.definition(), ReadPath.current(), described.extent),
                             described.table.files(),
                             use,
-                            () -> session);
+                            () -> session,
+                            Pace.none());
         } catch (IOException e) {
             throw unreadable(table, e);
         }
@@ -168,15 +223,14 @@ public final class LocalTables {
                 "the files of the table " + table.name() + " at " + table.path() + " cannot be read: " + cause);
     }
 
-    private Lease open(Key key, List<DataFile> files, ColumnUse use, Sessions sessions)
+    private Lease open(Key key, List<DataFile> files, ColumnUse use, Sessions sessions, Pace pace)
             throws IOException, InterruptedException {
-
         Slot slot = slotOf(key);
         Optional<Lease> known = ifServing(slot, files, use, key.path);
-        return known.isPresent() ? known.get() : read(slot, key, files, use, sessions.get());
+        return known.isPresent() ? known.get() : read(slot, key, files, use, sessions.get(), pace);
     }
 
-    private Lease read(Slot slot, Key key, List<DataFile> files, ColumnUse use, Session session)
+    private Lease read(Slot slot, Key key, List<DataFile> files, ColumnUse use, Session session, Pace pace)
             throws IOException, InterruptedException {
         while (!slot.opening.tryLock(session.deadline().remaining().toNanos(), TimeUnit.NANOSECONDS)) {
             // The next round finds that the deadline has passed.
@@ -192,7 +246,8 @@ public final class LocalTables {
                 return made.getLast();
             });
             try (Lease earlier = latest(slot).orElse(null)) {
-                return keep(slot, OpenTable.of(reading, files, earlier == null ? List.of() : earlier.table.texts()));
+                return keep(
+                        slot, OpenTable.of(reading, files, earlier == null ? List.of() : earlier.table.texts(), pace));
             }
         } finally {
             slot.opening.unlock();

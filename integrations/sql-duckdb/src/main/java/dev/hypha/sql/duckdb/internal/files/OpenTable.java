@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +51,7 @@ public final class OpenTable {
     }
 
     /// @param earlier what may still stand for some of the files
-    static OpenTable of(TextReading reading, List<DataFile> files, List<TextSource> earlier)
+    static OpenTable of(TextReading reading, List<DataFile> files, List<TextSource> earlier, Pace pace)
             throws IOException, InterruptedException {
         Session session = reading.session();
         FileTable table = reading.table();
@@ -74,6 +75,7 @@ public final class OpenTable {
         long done = 0;
         long total = unread.stream().mapToLong(DataFile::size).sum();
         for (List<DataFile> group : TextCopy.groups(unread, reading.path())) {
+            pace.check(done, total);
             session.report(new Progress(
                     done,
                     total,
@@ -136,17 +138,25 @@ public final class OpenTable {
     }
 
     /// What [TableTypes] needs. Without files, it has the declared columns.
-    public TableFacts facts() {
-        Stream<TableColumn> stored = textColumns.isEmpty() && parquet.isEmpty()
-                ? table.columns().stream().map(each -> new TableColumn(each.name(), each.type(), false))
-                : parquet.stream().flatMap(each -> each.columns().stream());
-        TableFacts columns = new TableFacts(
-                stored.distinct().toList(), textFacts, hasOrigin ? TableView.ORIGIN : List.of(), List.of());
-        return new TableFacts(
-                columns.stored(),
-                textFacts,
-                columns.appended(),
-                notes(columns.keys().collect(Collectors.toSet())));
+    ///
+    /// @param isPart whether other files of the table may have the declared columns that these lack
+    TableFacts facts(boolean isPart) {
+        List<TableColumn> declared = table.columns().stream()
+                .map(each -> new TableColumn(each.name(), each.type(), false))
+                .toList();
+        List<TableColumn> stored = (textColumns.isEmpty() && parquet.isEmpty()
+                        ? declared.stream()
+                        : parquet.stream().flatMap(each -> each.columns().stream()))
+                .distinct()
+                .toList();
+        Set<String> present = new HashSet<>(textColumns.keySet());
+        stored.forEach(each -> present.add(each.key()));
+        List<TableColumn> appended = Stream.concat(
+                        declared.stream().filter(each -> isPart && !present.contains(each.key())),
+                        hasOrigin ? TableView.ORIGIN.stream() : Stream.empty())
+                .toList();
+        appended.forEach(each -> present.add(each.key()));
+        return new TableFacts(stored, textFacts, appended, notes(present));
     }
 
     /// What a reader of results should know about its files.

@@ -9,35 +9,45 @@ import dev.hypha.text.internal.PathPartitions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The folders of a table, if all have the same keys, as in `day=2026-03-01`.
 ///
 /// @param all in the order of their paths
 record PartitionFolders(List<String> keys, List<Folder> all) {
-    private static final Pattern PLAIN = Pattern.compile("0|-?[1-9][0-9]{0,17}|[0-9]{4}-[0-9]{2}-[0-9]{2}");
-    private static final Pattern PADDED = Pattern.compile("[0-9]{1,18}");
+    private static final Pattern WHOLE = Pattern.compile("0|-?[1-9][0-9]{0,17}");
+
+    /// Digits with a zero in front, and words that are neither numbers, times nor truth values.
+    private static final Pattern WORD =
+            Pattern.compile("(?is)0[0-9]+|(?![-+]?(true|false|nan|inf|infinity|epoch|0[xb].*)$).*[\\p{L}&&[^etz]].*");
+
+    private static final String TEXT = "text";
 
     /// Values that the readers may change, or take for NULL.
     private static final Pattern UNSURE = Pattern.compile("(?s)|\\s.*|.*\\s|.*[\\\\?\\p{Cc}].*|.{80,}");
 
+    /// @param file stands for the folder
     /// @param values by their keys; empty where they are not sure
-    record Folder(ListedFile lastFile, Map<String, String> values) {
+    record Folder(ListedFile file, Map<String, String> values) {
         String value(String key) {
             return values.getOrDefault(key, "");
         }
 
-        /// How general a type its value needs.
-        private int width(String key) {
+        /// Values of one form have the same type. Empty for a value that is not sure.
+        private String form(String key) {
             String value = value(key);
-            return value.isEmpty()
-                    ? 0
-                    : PLAIN.matcher(value).matches() ? 1 : PADDED.matcher(value).matches() ? 2 : 3;
+            if (WHOLE.matcher(value).matches()) {
+                return "whole";
+            }
+            return WORD.matcher(value).matches() ? TEXT : value.replaceAll("[0-9]", "9");
         }
     }
 
@@ -62,20 +72,46 @@ record PartitionFolders(List<String> keys, List<Folder> all) {
                         new PartitionFolders(List.copyOf(all.getFirst().values.keySet()), all));
     }
 
-    /// Files that give the keys the types which they have in the whole table: usually one, and as new as possible.
+    /// The [#samples] of some files, but as old as possible.
+    List<ListedFile> firstSamplesAmong(List<ListedFile> files) {
+        Map<String, ListedFile> first = new HashMap<>();
+        files.forEach(each -> first.putIfAbsent(each.folder(), each));
+        return new PartitionFolders(
+                        keys,
+                        all.reversed().stream()
+                                .flatMap(each -> Stream.ofNullable(first.get(each.file.folder()))
+                                        .map(file -> new Folder(file, each.values)))
+                                .toList())
+                .samples();
+    }
+
+    /// Files that give the keys the types which they have in all folders: usually one, and as new as possible. A key
+    /// needs a value of each form, or one that is a text.
     List<ListedFile> samples() {
         List<Folder> samples = new ArrayList<>();
         for (String key : keys) {
-            Folder widest = Collections.max(
-                    all.reversed(),
-                    Comparator.<Folder>comparingInt(each -> each.width(key))
-                            .thenComparingInt(
-                                    each -> keys.stream().mapToInt(each::width).sum()));
-            if (samples.stream().allMatch(each -> each.width(key) < widest.width(key))) {
-                samples.add(widest);
+            Map<String, List<Folder>> byForm = all.stream()
+                    .collect(Collectors.groupingBy(each -> each.form(key), TreeMap::new, Collectors.toList()));
+            if (byForm.containsKey(TEXT)) {
+                byForm.keySet().retainAll(Set.of(TEXT));
+            } else if (byForm.size() > 1) {
+                byForm.remove("");
             }
+            byForm.forEach((form, folders) -> {
+                if (samples.stream().noneMatch(each -> each.form(key).equals(form))) {
+                    samples.add(Collections.max(folders.reversed(), Comparator.comparingInt(this::weight)));
+                }
+            });
         }
-        return samples.stream().map(Folder::lastFile).toList();
+        return samples.stream().map(Folder::file).toList();
+    }
+
+    /// How much a folder says about the types of all keys.
+    private int weight(Folder folder) {
+        return keys.stream()
+                .map(folder::form)
+                .mapToInt(form -> form.isEmpty() ? 0 : form.equals(TEXT) ? 2 : 1)
+                .sum();
     }
 
     /// The paths of the folders that a query does not need.
@@ -92,7 +128,7 @@ record PartitionFolders(List<String> keys, List<Folder> all) {
         return filter.needless(session, columns, sure).stream()
                 .mapToObj(sure::get)
                 .flatMap(values -> byValues.getOrDefault(values, List.of()).stream())
-                .map(each -> each.lastFile.folder())
+                .map(each -> each.file.folder())
                 .collect(Collectors.toSet());
     }
 }

@@ -31,12 +31,27 @@ public final class TableTypes {
     }
 
     /// Returns the columns of a table, and reports its notes.
-    public static List<TableColumn> decide(Session session, List<TableFacts> nodes, ReportDraft report)
+    ///
+    /// @param isOrdered whether the query depends on the order of a column's values
+    public static List<TableColumn> decide(
+            Session session, List<TableFacts> nodes, Predicate<String> isOrdered, ReportDraft report)
             throws InterruptedException {
         nodes.forEach(each -> each.notes().forEach(report::note));
         TableTypes table = new TableTypes(nodes, false);
         List<TableColumn> columns = CommonTypes.of(session, table.parts(), report::noteOn);
         table.notes(columns, report::explainErrorsOf).forEach(report::note);
+        for (TableColumn column : columns) {
+            table.textOf(column)
+                    .filter(_ -> column.type().equals("VARCHAR"))
+                    .flatMap(ColumnDecision::quotedNumbers)
+                    .map(ObjectCopies::withObjects)
+                    .ifPresent(note -> {
+                        report.explainErrorsOf(column.name(), note);
+                        if (isOrdered.test(column.name())) {
+                            report.note(note);
+                        }
+                    });
+        }
         return columns.stream()
                 .map(each -> table.textOf(each)
                         .filter(_ -> TableColumn.isNumber(each.type()))

@@ -289,6 +289,38 @@ public final class ParsedQuery {
         };
     }
 
+    /// Whether the order of a column's values may decide on the result.
+    public boolean orders(String column) {
+        return OrderedColumns.include(tree, Trees.key(column));
+    }
+
+    /// Those of [#columnsOf] that mean a column of the table if it has one of that name. A description takes all.
+    public Optional<Set<String>> possibleColumnsOf(String table) {
+        if (isDescription()) {
+            return Optional.empty();
+        }
+        ObjectNode reduced = tree.deepCopy();
+        Trees.all(reduced).filter(node -> node.has("select_list")).toList().forEach(select -> {
+            Set<String> aliases = Iterables.stream(select.path("select_list"))
+                    .map(item -> Trees.key(item.path("alias")))
+                    .collect(Collectors.toSet());
+            // In `order by`, the name of a result comes before that of a column.
+            Iterables.stream(select.path("modifiers"))
+                    .flatMap(modifier -> Iterables.stream(modifier.path("orders")))
+                    .filter(order -> Trees.bareName(order.path("expression"))
+                            .filter(aliases::contains)
+                            .isPresent())
+                    .forEach(order -> ((ObjectNode) order).set("expression", Trees.integer(1)));
+        });
+        Set<String> qualifiers = references.stream().map(Reference::alias).collect(Collectors.toSet());
+        Trees.all(reduced).flatMap(node -> Trees.bareName(node).stream()).forEach(qualifiers::remove);
+        return new ParsedQuery(text, parameters, reduced)
+                .columnsOf(table)
+                .map(names -> names.stream()
+                        .filter(name -> !qualifiers.contains(name))
+                        .collect(Collectors.toSet()));
+    }
+
     /// The names in lower case among which are all columns of a table that it uses; empty if it may use any.
     public Optional<Set<String>> columnsOf(String table) {
         if (isDescription()) {
