@@ -163,9 +163,8 @@ final class PlainJson extends PlainScan {
         if (from == to) {
             return guess.addIfKnown(Forms.EMPTY);
         }
-        return to - from <= Forms.LENGTH_MAX && Bytes.digitsEnd(bytes, from) == to
-                ? guess.addQuotedDigitsIfKnown(to - from)
-                : guess.addIfKnown(Forms.ofTime(bytes, from, to));
+        boolean isDigits = to - from <= Forms.LENGTH_MAX && Bytes.digitsEnd(bytes, from) == to;
+        return isDigits ? guess.addQuotedDigitsIfKnown(to - from) : guess.addIfKnown(Forms.ofTime(bytes, from, to));
     }
 
     private void addNew(TypeGuess guess, int from, int to) throws IOException {

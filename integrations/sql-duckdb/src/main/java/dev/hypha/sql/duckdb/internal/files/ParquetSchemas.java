@@ -139,7 +139,9 @@ final class ParquetSchemas {
         }
         int start = footer.position();
         skip(footer, 9, 0);
-        return Optional.of(UUID.nameUUIDFromBytes(Arrays.copyOfRange(footer.array(), start, footer.position())));
+        byte[] schema = new byte[footer.position() - start];
+        footer.get(start, schema);
+        return Optional.of(UUID.nameUUIDFromBytes(schema));
     }
 
     /// Passes over a value of one of the types that a schema has.
