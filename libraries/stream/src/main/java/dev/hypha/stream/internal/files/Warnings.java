@@ -29,10 +29,13 @@ final class Warnings {
         }
     }
 
-    /// The files of such tables are Parquet, at which a stream ends anyway, so any lines are not the table's.
+    /// Tables that remove rows have files of Parquet, at which a stream ends anyway, so any lines are not theirs.
     void warnOf(TableLogs logs) throws IOException {
         logs.find()
                 .forEach(each -> warn(
-                        each + "; export its rows as JSON Lines or CSV, or leave it out with the option 'pattern'"));
+                        each.removesRows()
+                                ? each
+                                        + "; export its rows as JSON Lines or CSV, or leave it out with the option 'pattern'"
+                                : each.note()));
     }
 }
