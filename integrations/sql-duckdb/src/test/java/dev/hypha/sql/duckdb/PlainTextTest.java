@@ -10,6 +10,7 @@ import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.SqlResult;
 import dev.hypha.testkit.internal.Trial;
+import dev.hypha.testkit.internal.generators.RandomText;
 import java.io.File;
 import java.io.OutputStream;
 import java.nio.file.Files;

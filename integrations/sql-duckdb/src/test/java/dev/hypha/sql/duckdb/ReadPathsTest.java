@@ -13,6 +13,7 @@ import dev.hypha.sql.SqlException.Kind;
 import dev.hypha.sql.duckdb.internal.files.ReadPath;
 import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.Trial;
+import dev.hypha.testkit.internal.generators.RandomText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

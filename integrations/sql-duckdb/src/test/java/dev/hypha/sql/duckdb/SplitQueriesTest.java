@@ -14,6 +14,7 @@ import dev.hypha.sql.SqlException.Kind;
 import dev.hypha.sql.SqlReport;
 import dev.hypha.sql.SqlResult;
 import dev.hypha.testkit.internal.Trial;
+import dev.hypha.testkit.internal.generators.RandomQueries;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

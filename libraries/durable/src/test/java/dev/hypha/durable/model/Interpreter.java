@@ -1,6 +1,9 @@
 package dev.hypha.durable.model;
 
 import dev.hypha.durable.CallState;
+import dev.hypha.testkit.internal.generators.RandomWorkflow;
+import dev.hypha.testkit.internal.generators.RandomWorkflow.Instruction;
+import dev.hypha.testkit.internal.generators.RandomWorkflow.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +13,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What a [Program] must do: a stack in memory, which knows no store, no replay and no worker.
+/// What a [RandomWorkflow] must do: a stack in memory, which knows no store, no replay and no worker.
 final class Interpreter {
     final List<String> effects = new ArrayList<>();
 
@@ -26,7 +29,7 @@ final class Interpreter {
     private int ticks;
 
     static final class Frame {
-        final Program program;
+        final RandomWorkflow program;
         int at;
 
         /// The signals and unread messages with their values, in the order of their arrival.
@@ -37,11 +40,11 @@ final class Interpreter {
         private OptionalInt until = OptionalInt.empty();
         private boolean refusesCancel;
 
-        Frame(Program program) {
+        Frame(RandomWorkflow program) {
             this.program = program;
         }
 
-        Program.Instruction current() {
+        Instruction current() {
             return program.instructions().get(at);
         }
 
@@ -52,7 +55,7 @@ final class Interpreter {
         }
     }
 
-    Interpreter(Program program) {
+    Interpreter(RandomWorkflow program) {
         frames.add(new Frame(program));
         run();
     }
@@ -67,8 +70,7 @@ final class Interpreter {
             return false;
         }
         to.inbox.add(Map.entry(name, value));
-        if (to.current().kind() == Program.Kind.WATCHED_CHILD
-                && to.current().name().equals(name)) {
+        if (to.current().kind() == Kind.WATCHED_CHILD && to.current().name().equals(name)) {
             compensations.add(Map.entry(to, name));
         }
         run();
@@ -124,7 +126,7 @@ final class Interpreter {
             Frame frame = frames.getLast();
             if (frame.at == frame.program.instructions().size()) {
                 succeed(frame);
-            } else if (frame.current().kind() == Program.Kind.FAILING_STEP) {
+            } else if (frame.current().kind() == Kind.FAILING_STEP) {
                 effects.add(frame.current().name());
                 fail();
             } else if (frame.current().child().isPresent() && frame.until.isEmpty()) {
@@ -155,7 +157,7 @@ final class Interpreter {
         undoEnded();
         if (frames.isEmpty()) {
             end(CallState.FAILED);
-        } else if (frames.getLast().current().kind() == Program.Kind.CAUGHT_CHILD) {
+        } else if (frames.getLast().current().kind() == Kind.CAUGHT_CHILD) {
             frames.getLast().until =
                     OptionalInt.of(ticks + frames.getLast().current().number());
         } else {
@@ -163,7 +165,7 @@ final class Interpreter {
         }
     }
 
-    private boolean completes(Frame frame, Program.Instruction it) {
+    private boolean completes(Frame frame, Instruction it) {
         switch (it.kind()) {
             case STEP -> effects.add(it.name() + frame.seen);
             case PATCH -> {
@@ -189,7 +191,7 @@ final class Interpreter {
         return true;
     }
 
-    private boolean endsWait(Frame frame, Program.Instruction it) {
+    private boolean endsWait(Frame frame, Instruction it) {
         frame.until = OptionalInt.of(frame.until.orElse(ticks + it.number()));
         Optional<String> value = switch (it.kind()) {
             case SIGNAL -> frame.firstOf(it.name()).map(Map.Entry::getValue);

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.Start;
+import dev.hypha.testkit.internal.generators.RandomWorkflow;
+import dev.hypha.testkit.internal.generators.RandomWorkflow.Instruction;
+import dev.hypha.testkit.internal.generators.RandomWorkflow.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,7 @@ final class Seed {
 
     private final long number;
     private final SplittableRandom random;
-    private final Program program;
+    private final RandomWorkflow program;
     private final Map<String, String> ids = new ConcurrentHashMap<>();
     private final List<String> events = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
@@ -28,7 +31,7 @@ final class Seed {
     Seed(long number) {
         this.number = number;
         this.random = new SplittableRandom(number);
-        this.program = Program.draw(String.valueOf(number), random);
+        this.program = RandomWorkflow.draw(String.valueOf(number), random);
         this.model = new Interpreter(program);
     }
 
@@ -38,7 +41,7 @@ final class Seed {
         durable.submit(program.name() + " next", WorkflowsCalls.act(number, Workflows.NEXT_OF_KEY, false), keyed);
     }
 
-    Program started(String name, String id) {
+    RandomWorkflow started(String name, String id) {
         ids.put(name, id);
         return program.family()
                 .filter(each -> each.name().equals(name))
@@ -92,10 +95,10 @@ final class Seed {
     private void signal(Durable durable, Interpreter.Frame to) {
         to.program.instructions().stream()
                 .skip(to.at)
-                .filter(each -> each.kind() == Program.Kind.SIGNAL
-                        || each.kind() == Program.Kind.FIRST
-                        || (each.kind() == Program.Kind.WATCHED_CHILD && each.equals(to.current())))
-                .map(Program.Instruction::name)
+                .filter(each -> each.kind() == Kind.SIGNAL
+                        || each.kind() == Kind.FIRST
+                        || (each.kind() == Kind.WATCHED_CHILD && each.equals(to.current())))
+                .map(Instruction::name)
                 .findFirst()
                 .ifPresent(name -> {
                     String value = "s" + events.size();

@@ -8,6 +8,7 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.Event;
 import dev.hypha.durable.Submitted;
+import dev.hypha.testkit.internal.generators.RandomWorkflow.Instruction;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -55,13 +56,13 @@ public final class Workflows {
     @DistributedFunction(name = "model.run", idempotent = true)
     public String run(long seed, String name, int from, String seenBefore) throws InterruptedException {
         Durable durable = Durable.current();
-        List<Program.Instruction> instructions =
+        List<Instruction> instructions =
                 seeds.get(seed).started(name, durable.id()).instructions();
         StringBuilder seen = new StringBuilder(seenBefore);
         Consumer<String> see = value -> seen.append(' ').append(value);
         Deque<String> compensations = new ArrayDeque<>();
         for (int at = from; at < instructions.size(); at++) {
-            Program.Instruction it = instructions.get(at);
+            Instruction it = instructions.get(at);
             String own = it.name();
             Duration time = TICK.multipliedBy(it.number()).minusDays(1);
             Call<Void> step = WorkflowsCalls.act(seed, own + seen, false);

@@ -17,7 +17,6 @@ import dev.hypha.stream.Input;
 import dev.hypha.stream.RunningStream;
 import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.StreamProgress;
-import dev.hypha.stream.View;
 import dev.hypha.stream.Window;
 import dev.hypha.stream.Windows;
 import dev.hypha.stream.connect.Csv;
@@ -26,9 +25,10 @@ import dev.hypha.stream.connect.JsonLines;
 import dev.hypha.stream.internal.simulation.MemorySink;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Trial;
-import java.io.ByteArrayOutputStream;
+import dev.hypha.testkit.internal.generators.RandomViews;
+import dev.hypha.testkit.internal.generators.RandomViews.Format;
+import dev.hypha.testkit.internal.generators.RandomViews.View;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,9 +44,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,8 +58,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("trial")
 @Timeout(300)
 class StreamLawTest {
-    private static final Instant START = Instant.parse("2026-03-01T20:00:00Z");
-
     @TempDir
     Path folder;
 
@@ -101,12 +97,14 @@ class StreamLawTest {
         long broken = 0;
         for (int producer = random.nextInt(3); producer >= 0; producer--) {
             for (int hour = random.nextInt(20); hour >= 0; hour--) {
-                List<View> views =
-                        hour(random, hour, events.size(), random.nextInt(1, random.nextInt(8) == 0 ? 3000 : 80));
+                List<View> views = RandomViews.hour(
+                        random, hour, events.size(), random.nextInt(1, random.nextInt(8) == 0 ? 3000 : 80));
                 boolean isBroken = random.nextInt(6) == 0;
                 events.addAll(views);
                 broken += isBroken ? 1 : 0;
-                files.put(layout.file.formatted(producer, hour), file(random, views, isCsv, isBroken));
+                files.put(
+                        layout.file.formatted(producer, hour),
+                        RandomViews.file(random, views, isCsv ? Format.CSV : Format.JSON, isBroken));
             }
         }
         Parallel.forEach(files.entrySet(), each -> {
@@ -162,7 +160,10 @@ class StreamLawTest {
     }
 
     private static void put(ObjectPath path, Instant at) throws IOException {
-        Server.store().save(path, file(new SplittableRandom(1), List.of(new View("/", 1, at)), false, false));
+        Server.store()
+                .save(
+                        path,
+                        RandomViews.file(new SplittableRandom(1), List.of(new View("/", 1, at)), Format.JSON, false));
     }
 
     private static StreamJob counting(FileSource<View> source, Function<Input<View>, EventStream<View>> rules) {
@@ -193,34 +194,5 @@ class StreamLawTest {
                         Window.of(each.getKey().getValue(), each.getKey().getValue() + 3_600_000),
                         each.getValue()))
                 .toList();
-    }
-
-    private static List<View> hour(SplittableRandom random, int hour, long firstUser, int count) {
-        List<String> pages = List.of("/a", "/b", "", "}{", "ü \"}{\\");
-        return IntStream.range(0, count)
-                .mapToObj(each -> new View(
-                        pages.get(random.nextInt(pages.size())),
-                        firstUser + each,
-                        START.plusMillis(3_600_000L * hour + 3_600_000L * each / count - random.nextInt(4000))))
-                .toList();
-    }
-
-    private static byte[] file(SplittableRandom random, List<View> views, boolean isCsv, boolean isBroken)
-            throws IOException {
-        String row = isCsv ? "\"%s\",%s,%s" : "{\"page\":\"%s\",\"user\":%s,\"at\":\"%s\"}";
-        List<String> rows = new ArrayList<>(isCsv ? List.of("page,user,at") : List.of());
-        views.forEach(each -> rows.add(row.formatted(
-                isCsv ? each.page().replace("\"", "\"\"") : each.page().replaceAll("[\"\\\\]", "\\\\$0"),
-                each.user(),
-                each.at())));
-        if (isBroken) {
-            rows.add(rows.size() - random.nextInt(views.size()), row.formatted("/", 1, "noon"));
-        }
-        String end = List.of("\n", "\r\n", "", " ").get(random.nextInt(isCsv ? 2 : 4));
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream out = random.nextInt(3) == 0 ? new GZIPOutputStream(bytes) : bytes) {
-            out.write((String.join(end, rows) + (random.nextBoolean() ? end : "")).getBytes(UTF_8));
-        }
-        return bytes.toByteArray();
     }
 }

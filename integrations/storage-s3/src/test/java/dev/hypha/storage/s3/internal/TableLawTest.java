@@ -14,6 +14,7 @@ import dev.hypha.storage.s3.S3Storage;
 import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
 import dev.hypha.testkit.internal.Trial;
+import dev.hypha.testkit.internal.generators.UntidyTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

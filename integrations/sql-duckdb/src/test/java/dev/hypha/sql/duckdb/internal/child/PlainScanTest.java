@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.sql.Column;
 import dev.hypha.sql.FileTable;
-import dev.hypha.sql.duckdb.RandomText;
 import dev.hypha.testkit.internal.Trial;
+import dev.hypha.testkit.internal.generators.RandomText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.hypha.sql.duckdb;
+package dev.hypha.testkit.internal.generators;
 
 import java.util.List;
 import java.util.SplittableRandom;

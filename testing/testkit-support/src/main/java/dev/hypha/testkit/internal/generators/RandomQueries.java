@@ -1,21 +1,19 @@
-package dev.hypha.sql.duckdb;
-
-import static dev.hypha.sql.duckdb.Queries.rows;
+package dev.hypha.testkit.internal.generators;
 
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Writes queries over the tables `a` and `b` whose results do not depend on the order of rows in files.
-final class RandomQueries {
+public final class RandomQueries {
     private final Random random;
 
-    RandomQueries(long seed) {
+    public RandomQueries(long seed) {
         random = new Random(seed);
     }
 
     /// The rows of a table. Both have NULLs in all columns but `id`, and `big` adds up to more than 2^63.
-    static String table(String name, int rows) {
+    public static String table(String name, int rows) {
         String own = name.equals("a")
                 ? "(hash(i, 5) >> 2)::BIGINT - (i % 3) * 7 AS big, nullif(hash(i, 6) % 1000, 7)::DECIMAL(12,2) / 1 AS x, (hash(i, 7) % 900)::DECIMAL(9,2) AS price"
                 : "nullif(hash(i, 8) % 40, 3)::INTEGER AS \"Own Value\"";
@@ -25,7 +23,7 @@ final class RandomQueries {
                 + ") t(i)";
     }
 
-    String next() {
+    public String next() {
         String t = pick("a", "b");
         String u = pick("a", "b");
         return switch (random.nextInt(20)) {

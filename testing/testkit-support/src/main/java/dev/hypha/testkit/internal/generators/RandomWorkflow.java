@@ -1,4 +1,4 @@
-package dev.hypha.durable.model;
+package dev.hypha.testkit.internal.generators;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /// A small workflow that a seed has drawn. All its names begin with that seed.
-record Program(String name, List<Instruction> instructions) {
+public record RandomWorkflow(String name, List<Instruction> instructions) {
     private static final int DEPTH_MAX = 2;
 
     /// Some kinds are listed several times, and so are drawn more often.
@@ -17,7 +17,7 @@ record Program(String name, List<Instruction> instructions) {
                     Stream.of(Kind.COMPENSATE, Kind.COMPENSATE, Kind.COMPENSATE, Kind.STEP, Kind.PATCH, Kind.CHILD))
             .toList();
 
-    enum Kind {
+    public enum Kind {
         STEP,
         FAILING_STEP,
         SLEEP,
@@ -39,8 +39,10 @@ record Program(String name, List<Instruction> instructions) {
         WATCHED_CHILD
     }
 
+    /// One thing that a workflow does.
+    ///
     /// @param number 1 or 2: the ticks of a wait, or the first release with a patch
-    record Instruction(Kind kind, String name, int number, Optional<Program> child) {
+    public record Instruction(Kind kind, String name, int number, Optional<RandomWorkflow> child) {
         @Override
         public String toString() {
             return kind + " " + name + " " + number
@@ -48,11 +50,11 @@ record Program(String name, List<Instruction> instructions) {
         }
     }
 
-    static Program draw(String name, SplittableRandom random) {
+    public static RandomWorkflow draw(String name, SplittableRandom random) {
         return draw(name, random, 0);
     }
 
-    private static Program draw(String name, SplittableRandom random, int depth) {
+    private static RandomWorkflow draw(String name, SplittableRandom random, int depth) {
         List<Instruction> instructions = new ArrayList<>();
         for (int size = random.nextInt(3, 9 - 2 * depth); instructions.size() < size; ) {
             String own = name + "." + instructions.size();
@@ -64,24 +66,35 @@ record Program(String name, List<Instruction> instructions) {
             if (hasChild && depth == DEPTH_MAX) {
                 continue;
             }
-            Optional<Program> child = hasChild ? Optional.of(draw(own, random, depth + 1)) : Optional.empty();
+            Optional<RandomWorkflow> child = hasChild ? Optional.of(draw(own, random, depth + 1)) : Optional.empty();
             // Else it is a race whether the child's compensations begin before its parent has failed too.
             if (kind != Kind.WATCHED_CHILD
-                    || child.orElseThrow().family().skip(1).noneMatch(Program::fails)) {
+                    || child.orElseThrow().family().skip(1).noneMatch(RandomWorkflow::fails)) {
                 instructions.add(new Instruction(kind, own, random.nextInt(1, 3), child));
             }
         }
-        return new Program(name, instructions);
+        return new RandomWorkflow(name, instructions);
     }
 
     private boolean fails() {
         return instructions.stream().anyMatch(each -> each.kind == Kind.FAILING_STEP);
     }
 
-    /// This program, and all below it.
-    Stream<Program> family() {
+    /// The same workflow and children without some kinds of instructions.
+    public RandomWorkflow without(Set<Kind> kinds) {
+        return new RandomWorkflow(
+                name,
+                instructions.stream()
+                        .filter(each -> !kinds.contains(each.kind))
+                        .map(each -> new Instruction(
+                                each.kind, each.name, each.number, each.child.map(child -> child.without(kinds))))
+                        .toList());
+    }
+
+    /// This workflow, and all below it.
+    public Stream<RandomWorkflow> family() {
         return Stream.concat(
                 Stream.of(this),
-                instructions.stream().flatMap(each -> each.child.stream()).flatMap(Program::family));
+                instructions.stream().flatMap(each -> each.child.stream()).flatMap(RandomWorkflow::family));
     }
 }

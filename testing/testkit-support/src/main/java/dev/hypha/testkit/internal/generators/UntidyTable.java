@@ -1,4 +1,4 @@
-package dev.hypha.storage.s3.internal;
+package dev.hypha.testkit.internal.generators;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -20,7 +20,8 @@ import java.util.zip.GZIPOutputStream;
 ///
 /// @param separator empty for JSON Lines
 /// @param rows their cells as they are written, without `pad`
-record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows, String declared, String options) {
+public record UntidyTable(
+        String separator, boolean hasHeader, List<List<String>> rows, String declared, String options) {
     private static final List<String> NAMES = List.of("id", "a", "b", "c", "pad");
 
     /// From this size on, DuckDB reads a plain file itself.
@@ -66,7 +67,7 @@ record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows,
     private static final List<String> OPTIONS =
             List.of("null=NA|-", "decimal=comma", "decimal=point", "plus=number", "plus=text", "broken=skip");
 
-    static UntidyTable of(SplittableRandom random) {
+    public static UntidyTable of(SplittableRandom random) {
         String separator = pick(random, List.of(",", ";", "\t", "|", ""));
         List<String> kinds = separator.isEmpty() ? VALUES : CELLS;
         List<String> columns = Stream.generate(
@@ -113,7 +114,7 @@ record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows,
     }
 
     /// Whether its numbers show both decimal signs, or one in a column with other values, which some files may lack.
-    boolean mayContradictItself() {
+    public boolean mayContradictItself() {
         Predicate<String> point = cell -> cell.matches("[-+]?(\\d+\\.(\\d\\d?|\\d{4})|1,200\\.50)");
         Predicate<String> comma = cell -> cell.matches("0,5|1\\.200,50|1\\.200\\.000");
         Predicate<String> other =
@@ -134,12 +135,12 @@ record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows,
     }
 
     /// All rows in one small file.
-    byte[] whole() {
+    public byte[] whole() {
         return text(rows, "x", "\n");
     }
 
     /// The rows in another order, in up to four files, each of which may be padded and compressed.
-    List<byte[]> files(SplittableRandom random) throws IOException {
+    public List<byte[]> files(SplittableRandom random) throws IOException {
         List<List<String>> rest = new ArrayList<>(rows);
         Collections.shuffle(rest, random);
         if (random.nextBoolean()) { // equal cells then share a file, which lacks the others
@@ -162,7 +163,7 @@ record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows,
 
     /// A file for each of three or four partitions, as different writers leave them. Each has this table's separator
     /// and options, but columns may have other kinds of values and decimal signs, and `c` may be named `user`.
-    List<byte[]> partitions(SplittableRandom random) {
+    public List<byte[]> partitions(SplittableRandom random) {
         List<String> kinds = (separator.isEmpty() ? VALUES : CELLS).subList(0, random.nextBoolean() ? 5 : 10);
         List<String> usual = Stream.generate(() -> pick(random, kinds)).limit(3).toList();
         List<byte[]> files = new ArrayList<>();
