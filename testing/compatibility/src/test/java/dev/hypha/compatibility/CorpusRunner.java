@@ -94,7 +94,7 @@ public final class CorpusRunner {
     }
 
     /// Programs rely on the code of a refusal, and not on its wording.
-    private static Optional<String> codeIn(String message) {
+    public static Optional<String> codeIn(String message) {
         return CODE.matcher(message).results().map(MatchResult::group).findFirst();
     }
 

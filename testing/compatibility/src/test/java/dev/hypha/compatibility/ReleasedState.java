@@ -47,6 +47,12 @@ record ReleasedState(String name, List<Path> jars) {
         return all().getLast();
     }
 
+    /// The last release, and before it the previous one.
+    static List<ReleasedState> lastTwo() throws IOException {
+        List<ReleasedState> all = all();
+        return all.subList(all.size() - 2, all.size());
+    }
+
     private static ReleasedState in(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             return new ReleasedState(
