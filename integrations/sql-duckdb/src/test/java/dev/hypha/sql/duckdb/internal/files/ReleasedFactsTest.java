@@ -44,9 +44,10 @@ class ReleasedFactsTest {
                 Map.of(),
                 true,
                 Map.of("sales", "s3://shop/sales"),
+                true,
                 true);
         var description = new FileFunctions.Description(
-                List.of(PRICE), List.of(), Optional.empty(), List.of(7L), facts().bytes(), true);
+                List.of(PRICE), List.of(), Optional.empty(), List.of(7L), facts().bytes(), true, false);
         Files.write(
                 Path.of(arguments[0], FIXTURE), List.of("listing=" + hex(listing), "description=" + hex(description)));
     }
