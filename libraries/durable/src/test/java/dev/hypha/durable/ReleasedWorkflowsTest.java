@@ -128,6 +128,7 @@ class ReleasedWorkflowsTest extends WithWorkers {
 
     private void write(TestDatabase empty, Path file) throws Exception {
         database = empty;
+        settings = DurableOptions::strictSignals; // so that the call with a doubted signal waits
         waitingBytes = 0;
         setClock(BEGIN);
         define();
