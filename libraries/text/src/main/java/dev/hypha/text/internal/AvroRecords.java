@@ -43,7 +43,10 @@ final class AvroRecords {
                 long count = container.number();
                 AvroRecords block = new AvroRecords(
                         decompressed(container.bytes(container.number()), header.getOrDefault("avro.codec", "null")));
-                for (; count > 0 && block.in.available() > 0; count--) {
+                if (count > block.in.available()) {
+                    throw new EOFException();
+                }
+                for (; count > 0; count--) {
                     receiver.accept((Map<?, ?>) block.value(schema));
                 }
                 container.in.skipNBytes(SYNC_BYTES);
@@ -114,7 +117,7 @@ final class AvroRecords {
 
     /// A field of a record, or an empty string if it has none.
     static Object part(Object record, String name) {
-        return Objects.requireNonNullElse(((Map<?, ?>) record).get(name), "");
+        return record instanceof Map<?, ?> fields ? Objects.requireNonNullElse(fields.get(name), "") : "";
     }
 
     /// A negative number of elements is followed by their size in bytes.
