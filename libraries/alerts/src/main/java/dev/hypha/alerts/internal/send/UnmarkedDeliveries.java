@@ -10,9 +10,8 @@ import java.util.Optional;
 
 /// Finds the ended alerts that receivers have missed, in a store that does not say whether it marks them.
 ///
-/// An ended alert without an entry for a receiver has two meanings. Up to the fourth release it was still to be sent.
-/// In
-/// the fifth, the receiver was added after it. Both have the same version, so their other entries must tell.
+/// An ended alert without an entry for a receiver has two meanings. Up to the fourth release it was still to be
+/// sent. In the fifth, the receiver was added after it. Both have the same version, so their other entries must tell.
 ///
 /// @param alerts the ended ones first, in the order of their ends
 /// @param stored as from [Deliveries#all]

@@ -6,13 +6,11 @@ import java.sql.SQLException;
 import java.util.List;
 
 /// Deletes a call whose compensations may still need it: they are stored with it and its steps, and its ordered key
-/// waits
-/// for them.
+/// waits for them.
 ///
 /// Such a call gives up its id at once, and becomes a step of the number 0 until they have run. So every release leaves
 /// it out of lists, counts, retries and the retention. The ids of steps and compensations have its number, and never
-/// meet
-/// those of the next call with its id.
+/// meet those of the next call with its id.
 public final class DeletedCalls {
     static final long PARENT = 0;
 
