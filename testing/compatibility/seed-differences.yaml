@@ -16,6 +16,11 @@
   refusal: HYP-SQL-001
   example: {kind: TEXTS, seed: 167}
 - release: c18b575
+  upgrading: failed if it did not fit the types of all partitions
+  traits: [CHOSEN_PARTITIONS]
+  refusal: HYP-SQL-001
+  example: {kind: PARTITIONS, seed: 45}
+- release: c18b575
   upgrading: "`refuseCancel` held for one call"
   traits: [CANCEL_ABOVE_REFUSAL]
   example: {kind: WORKFLOWS, seed: 52}
