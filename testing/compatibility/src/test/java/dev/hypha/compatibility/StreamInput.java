@@ -15,9 +15,8 @@ import java.util.TreeMap;
 /// A job that reads files of [RandomViews] once, and folds them in windows.
 ///
 /// Whether an event beyond the allowed disorder is late depends on when it is read. It is never late if windows wait
-/// for
-/// all unread objects, and its own object is read in one piece, as one of less than 64 KiB and 2,048 rows is. So only
-/// such objects are unsorted here, and no files of a folder.
+/// for all unread objects, and its own object is read in one piece, as one of less than 64 KiB and 2,048 rows is. So
+/// only such objects are unsorted here, and no files of a folder.
 ///
 /// @param rows those of each file
 public record StreamInput(long seed, Order order, int fileCount, int rows, Format format, boolean isInBucket, Job job)
