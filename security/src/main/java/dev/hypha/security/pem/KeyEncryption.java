@@ -92,7 +92,12 @@ final class KeyEncryption {
         try {
             Cipher cipher = Cipher.getInstance(algorithm);
             cipher.init(Cipher.DECRYPT_MODE, secret(algorithm, passphrase), parameters);
-            return cipher.doFinal(info.getEncryptedData());
+            byte[] key = cipher.doFinal(info.getEncryptedData());
+            // One of 256 wrong passphrases gives a valid padding.
+            DerReader all = new DerReader(key);
+            var _ = all.enter(Der.SEQUENCE);
+            all.finish();
+            return key;
         } catch (GeneralSecurityException | RuntimeException e) {
             throw entry.refusal("HYP-SEC-024", "the passphrase is wrong; use the one with which the key was encrypted");
         }

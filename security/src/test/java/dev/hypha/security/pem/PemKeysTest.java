@@ -71,6 +71,13 @@ class PemKeysTest {
     }
 
     @Test
+    void aPassphraseThatGivesAValidPaddingButNoKeyIsWrong() {
+        byte[] noKey = KeyEncryption.encrypt("no key".getBytes(ISO_8859_1), SECRET, new SecureRandom());
+        byte[] text = Pem.text("ENCRYPTED PRIVATE KEY", noKey).getBytes(ISO_8859_1);
+        assertEquals("HYP-SEC-024", code(() -> PemKeys.parse("it", text, SECRET)));
+    }
+
+    @Test
     void aWrongOrMissingPassphraseIsRefused() throws Exception {
         byte[] text = PemKeys.text(key("EC", 256), SECRET, new SecureRandom()).getBytes(ISO_8859_1);
         assertEquals("HYP-SEC-024", code(() -> PemKeys.parse("it", text, Passphrase.NONE)));
