@@ -116,6 +116,19 @@ class PartitionsTest {
     }
 
     @Test
+    void aWordForAMissingValueMakesItsKeyATextAlsoWhereItIsNotNeeded() throws Exception {
+        for (String zip : List.of("9", "10", "20", "NA")) {
+            Server.put(top.resolve("zip=" + zip + "/a.csv"), "n\n1\n");
+        }
+        for (String options : List.of("", "prune=no")) {
+            assertAnswer(
+                    "[[10, 1], [20, 1]]",
+                    table("n bigint", options),
+                    "select zip, n from t where zip between '1' and '3' order by 1");
+        }
+    }
+
+    @Test
     void footersTellTheColumnsOfATableThatIsLargerThanTheCache() throws Exception {
         String large = "select 1 as cents, md5(i::varchar) as pad from range(3000) r(i)";
         days("select 5.5 as cents, 'u1' as user", "select 7 as cents", large, large, large, "select 9 as cents");

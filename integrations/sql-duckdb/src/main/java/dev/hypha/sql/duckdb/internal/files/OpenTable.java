@@ -74,7 +74,7 @@ public final class OpenTable {
         }
         long done = 0;
         long total = unread.stream().mapToLong(DataFile::size).sum();
-        for (List<DataFile> group : TextCopy.groups(unread, reading.path())) {
+        for (List<DataFile> group : TextCopy.groups(unread, reading.path(), pace.mayGiveUp())) {
             pace.check(done, total);
             session.report(new Progress(
                     done,

@@ -32,6 +32,10 @@ final class Pace {
         return new Pace(Optional.empty());
     }
 
+    boolean mayGiveUp() {
+        return deadline.isPresent();
+    }
+
     /// Is called before each step. The first step is not measured, because it also starts what the others use.
     void check(long done, long total) throws TooSlow {
         if (firstDone == 0) {

@@ -31,6 +31,9 @@ record PartitionFolders(List<String> keys, List<Folder> all) {
 
     private static final String TEXT = "text";
 
+    /// How the forms of values that are not sure begin.
+    private static final String UNSURE_FORM = "unsure ";
+
     /// Values that the readers may change, or take for NULL.
     private static final Pattern UNSURE = Pattern.compile("(?s)|\\s.*|.*\\s|.*[\\\\?\\p{Cc}].*|.{80,}");
 
@@ -41,9 +44,16 @@ record PartitionFolders(List<String> keys, List<Folder> all) {
             return values.getOrDefault(key, "");
         }
 
-        /// Values of one form have the same type. Empty for a value that is not sure.
+        /// Values of one form have the same type. A word such as `NA` may be NULL, or make the key a text.
         private String form(String key) {
-            String value = value(key);
+            if (!value(key).isEmpty()) {
+                return formOf(value(key));
+            }
+            String written = PathPartitions.of(file.folder()).getOrDefault(key, "");
+            return UNSURE_FORM + (UNSURE.matcher(written).matches() ? formOf(written) : written);
+        }
+
+        private static String formOf(String value) {
             if (WHOLE.matcher(value).matches()) {
                 return "whole";
             }
@@ -94,8 +104,6 @@ record PartitionFolders(List<String> keys, List<Folder> all) {
                     .collect(Collectors.groupingBy(each -> each.form(key), TreeMap::new, Collectors.toList()));
             if (byForm.containsKey(TEXT)) {
                 byForm.keySet().retainAll(Set.of(TEXT));
-            } else if (byForm.size() > 1) {
-                byForm.remove("");
             }
             byForm.forEach((form, folders) -> {
                 if (samples.stream().noneMatch(each -> each.form(key).equals(form))) {
@@ -110,7 +118,7 @@ record PartitionFolders(List<String> keys, List<Folder> all) {
     private int weight(Folder folder) {
         return keys.stream()
                 .map(folder::form)
-                .mapToInt(form -> form.isEmpty() ? 0 : form.equals(TEXT) ? 2 : 1)
+                .mapToInt(form -> form.startsWith(UNSURE_FORM) ? 0 : form.equals(TEXT) ? 2 : 1)
                 .sum();
     }
 

@@ -28,22 +28,27 @@ import java.util.stream.IntStream;
 record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Optional<String> query, boolean hasLines)
         implements TextSource {
     private static final long GROUP_BYTES = 64 << 20;
+    private static final long FIRST_PACED_BYTES = 128 << 10;
     private static final int GROUP_FILES = 1_000;
 
     /// DuckDB's writer needs about so much of the budget for each column.
     private static final long COLUMN_BYTES = 3_000_000;
 
     /// Puts small files together, because each copy costs milliseconds. One that may still grow stays alone.
-    static List<List<DataFile>> groups(List<DataFile> files, ReadPath chosen) {
+    ///
+    /// @param isPaced whether the groups begin small and double, so that a [Pace] learns early how long all will
+    take
+    static List<List<DataFile>> groups(List<DataFile> files, ReadPath chosen, boolean isPaced) {
         List<List<DataFile>> groups = new ArrayList<>();
-
+        long nextRoom = isPaced ? FIRST_PACED_BYTES : GROUP_BYTES;
         long room = 0;
         for (DataFile each : files) {
             long size =
                     chosen.scans(each) || (files.size() < 20 && chosen.expectsGrowth(each)) ? GROUP_BYTES : each.size();
             if (size > room || groups.getLast().size() == GROUP_FILES) {
                 groups.add(new ArrayList<>());
-                room = GROUP_BYTES;
+                room = nextRoom;
+                nextRoom = Math.min(2 * nextRoom, GROUP_BYTES);
             }
             groups.getLast().add(each);
             room -= size;
