@@ -134,8 +134,9 @@ public final class FileSource<T> implements Source<T> {
     /// read twice: first to learn their times, and then in that order, so that windows can close and no event
     /// is late.
     ///
-    /// @param isSorted if true, only the first rows of objects are read twice, and windows close from the start;
-    ///     an event beyond the disorder may then be late. If false, nothing is read twice
+    /// @param isSorted if true, the first rows of an object stand for its times, and windows close from the start;
+    ///     an event beyond the disorder may then be late. If false, windows wait even for a single object. In
+    ///     both cases nothing is read twice
     public FileSource<T> sorted(boolean isSorted) {
         return new FileSource<>(
                 settings,

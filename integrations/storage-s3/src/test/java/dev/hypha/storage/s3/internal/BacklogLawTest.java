@@ -15,6 +15,7 @@ import dev.hypha.stream.EventStream;
 import dev.hypha.stream.Input;
 import dev.hypha.stream.RunningStream;
 import dev.hypha.stream.StreamJob;
+import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.Window;
 import dev.hypha.stream.Windows;
 import dev.hypha.stream.connect.FileSource;
@@ -55,7 +56,6 @@ class BacklogLawTest {
     private static final boolean IS_HEAP_SHORT = Thresholds.of(0, 1) == 1;
     private static final int HOUR = 3600;
 
-    /// Each of two workers gets more than it opens at a time.
     private static final int OBJECTS = 80;
 
     private enum Order {
@@ -102,7 +102,7 @@ class BacklogLawTest {
                                     return true;
                                 }))
                         .sink("out", results)
-                        .workers(random.nextInt(1, 3))
+                        .workers(random.nextInt(1, 7))
                         .exactlyOnce(store, ofMillis(20))
                         .start()) {
             assertEquals(0, job.join().late(), order.name());
@@ -125,7 +125,6 @@ class BacklogLawTest {
 
     @Test
     void theRestOfABacklogIsStillOneAfterARestart() throws Exception {
-        // The last object has its earliest event after more rows than one round reads.
         upload(20, each -> each < 19 ? hour(each + 1, 10) : backAtTheEnd());
         AtomicLong events = new AtomicLong();
         Sink<Count<String, Window>> adding = _ -> counts -> counts.forEach(each -> events.addAndGet(each.count()));
@@ -148,10 +147,39 @@ class BacklogLawTest {
         assertEquals(190 + backAtTheEnd().size(), events.get());
     }
 
+    /// The earliest event comes after more rows than one round reads.
     private static List<Long> backAtTheEnd() {
         List<Long> rows = new ArrayList<>(hour(30, 300_000));
         rows.add(0L);
         return rows;
+    }
+
+    @Test
+    void aBacklogIsOneAlsoIfEachWorkerHasFewOfItsObjects() throws Exception {
+        upload(20, each -> each < 19 ? hour(each + 1, 10) : backAtTheEnd());
+        assertEquals(0, end(source, in -> in, 4).late());
+    }
+
+    @Test
+    void aSingleObjectIsABacklogIfItIsDeclaredAsUnsorted() throws Exception {
+        upload(1, _ -> backAtTheEnd());
+        assertEquals(0, end(source.sorted(false), in -> in, 1).late());
+    }
+
+    @Test
+    void aStepThatRemembersLosesNoEventToAScan() throws Exception {
+        upload(OBJECTS, hour -> hour(hour, 600));
+        for (FileSource<String> lines : List.of(source, source.sorted(true))) {
+            Set<String> seen = ConcurrentHashMap.newKeySet();
+            StreamProgress end = end(lines, in -> in.filter(seen::add), 1);
+            assertEquals(List.of(0L, OBJECTS * 60L), List.of(end.late(), end.published()));
+        }
+    }
+
+    private static StreamProgress end(FileSource<String> lines, Function<Input<String>, EventStream<String>> steps, int workers) throws Exception {
+        try (RunningStream job = counting(lines, steps).sink("out", new MemorySink()).workers(workers).start()) {
+            return job.join();
+        }
     }
 
     @Test
@@ -164,7 +192,7 @@ class BacklogLawTest {
 
     @Test
     void windowsCloseFromTheStartIfObjectsAreDeclaredAsSorted() throws Exception {
-        upload(40, hour -> hour(hour, 10));
+        upload(40, hour -> hour(hour, 600));
         assertEquals(2, requestsForTheLast(40, source.sorted(true), in -> in, 1));
     }
 

@@ -27,8 +27,10 @@ final class BucketListing implements AutoCloseable {
     private static final int PART_OBJECTS = Thresholds.of(5000, 3);
 
     /// Some objects, by their workers.
-    record Part(Map<Integer, List<StoredObject>> shares, boolean isLast) {
-        static final Part NONE = new Part(Map.of(), false);
+    ///
+    /// @param listed the number of objects in this part and those before it
+    record Part(Map<Integer, List<StoredObject>> shares, boolean isLast, int listed) {
+        static final Part NONE = new Part(Map.of(), false, 0);
     }
 
     private final ObjectDecoder.Shared shared;
@@ -116,7 +118,7 @@ final class BucketListing implements AutoCloseable {
 
     private void hand(boolean isLast) throws IOException {
         try {
-            parts.put(new Part(shares, isLast));
+            parts.put(new Part(shares, isLast, count));
             shares = new HashMap<>();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

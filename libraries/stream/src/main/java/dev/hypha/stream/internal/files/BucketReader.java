@@ -2,12 +2,14 @@ package dev.hypha.stream.internal.files;
 
 import dev.hypha.spi.internal.ObjectStore;
 import dev.hypha.spi.internal.StoredObject;
+import dev.hypha.stream.internal.files.BucketMail.Hint;
 import dev.hypha.stream.spi.Emitter;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +71,7 @@ public final class BucketReader<T> implements Source.Reader<T> {
 
     private boolean hasListed;
     private boolean awaitsGone;
-    private boolean resumesBacklog;
+    private boolean startsWithBacklog;
 
     /// Whether the other workers are yet to hear of [#heapIsShort].
     private boolean isShortOfHeap;
@@ -107,7 +109,8 @@ public final class BucketReader<T> implements Source.Reader<T> {
     ///     being read, whose rest may be too short to be recognized
     public void timedBy(EventTimes times, Set<String> storedIds) {
         objects.timedBy(times);
-        resumesBacklog = storedIds.stream().anyMatch(id -> UNREAD_IDS.stream().anyMatch(id::startsWith));
+        startsWithBacklog =
+                storedIds.stream().anyMatch(id -> UNREAD_IDS.stream().anyMatch(id::startsWith));
     }
 
     /// Learns the time that the slowest partition of the job has reached. Called before each round.
@@ -133,16 +136,23 @@ public final class BucketReader<T> implements Source.Reader<T> {
                 .flatMap(key -> marks.get(key).stream())
                 .toList();
         gone.removeIf(key -> !objects.isOpen(key));
+        Set<Hint> hints = EnumSet.noneOf(Hint.class);
         // A worker of the fourth release would take any earlier mail for its first listing.
-        boolean tellsOfHeap = isShortOfHeap && hasListed;
-        isShortOfHeap &= !tellsOfHeap;
+        if (isShortOfHeap && hasListed) {
+            isShortOfHeap = false;
+            hints.add(Hint.SHORT_OF_HEAP);
+        }
+        // So what counts of an export does not depend on the number of workers.
+        if (!hasListed && part.isLast() && part.listed() > OpenObjects.OPEN_MAX) {
+            hints.add(Hint.LONG_LISTING);
+        }
         return IntStream.range(0, context.workers())
                 .mapToObj(worker -> new BucketMail(
                                 part.shares().getOrDefault(worker, List.of()),
                                 part.isLast(),
                                 closed,
                                 !gone.isEmpty(),
-                                tellsOfHeap)
+                                hints)
                         .bytes(input.path().bucket()))
                 .toList();
     }
@@ -160,12 +170,13 @@ public final class BucketReader<T> implements Source.Reader<T> {
                 admit(arrivals.remove());
             }
             moved.nextListing();
-            if (resumesBacklog) {
-                resumesBacklog = false;
-                objects.resumeBacklog();
+            if (startsWithBacklog) {
+                startsWithBacklog = false;
+                objects.beginBacklog();
             }
         }
-        if (all.stream().anyMatch(BucketMail::isShortOfHeap)) {
+        startsWithBacklog |= all.stream().anyMatch(each -> each.hints().contains(Hint.LONG_LISTING));
+        if (all.stream().anyMatch(each -> each.hints().contains(Hint.SHORT_OF_HEAP))) {
             objects.saveHeap();
         }
         for (BucketMail mail : all) {

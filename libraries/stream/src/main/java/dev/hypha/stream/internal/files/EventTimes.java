@@ -8,6 +8,13 @@ public interface EventTimes {
     /// Passes on the time of each event that reaches `timedBy`, in their order.
     void find(List<?> events, LongConsumer times);
 
+    /// Learns of events that the input is about to pass on to the program.
+    void passingOn(List<?> events);
+
+    /// Runs the steps again for events that they have just had, and returns whether as many reach `timedBy` as then.
+    /// A step that remembers, such as a filter of duplicates, would drop all events that [#find] has shown it.
+    boolean areRepeatable();
+
     /// Whether `timedBy` is the first step, so that [#find] runs no other function of the program.
     boolean isFirstStep();
 

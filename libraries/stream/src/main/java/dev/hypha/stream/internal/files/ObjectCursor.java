@@ -5,6 +5,8 @@ import dev.hypha.stream.spi.Emitter;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
 import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
 
 /// The partition of one object.
 final class ObjectCursor<T> implements Source.Partition<T>, TimedPartition {
@@ -12,6 +14,8 @@ final class ObjectCursor<T> implements Source.Partition<T>, TimedPartition {
     final ObjectRows<T> rows;
     private final String id;
     private final boolean follows;
+    private final boolean seeksTime;
+    private final Consumer<List<?>> passingOn;
     private ObjectMark mark;
     private long time;
 
@@ -21,9 +25,19 @@ final class ObjectCursor<T> implements Source.Partition<T>, TimedPartition {
     private long events;
     private boolean isOfBacklog;
 
-    ObjectCursor(ObjectRows.Pool<T> pool, WaitingObject origin, StoredObject object, ObjectMark mark) {
+    /// @param seeksTime whether it stops at the first event, whose time stands for the rest of a sorted object
+    /// @param passingOn see [EventTimes#passingOn]
+    ObjectCursor(
+            ObjectRows.Pool<T> pool,
+            WaitingObject origin,
+            StoredObject object,
+            ObjectMark mark,
+            boolean seeksTime,
+            Consumer<List<?>> passingOn) {
+        this.seeksTime = seeksTime;
+        this.passingOn = passingOn;
         this.origin = origin;
-        this.rows = new ObjectRows<>(pool, object, mark, false);
+        this.rows = new ObjectRows<>(pool, object, mark, seeksTime);
         this.id = ObjectMark.atStart(object).id();
         this.follows = pool.shared().settings().follows();
         this.mark = mark;
@@ -33,6 +47,23 @@ final class ObjectCursor<T> implements Source.Partition<T>, TimedPartition {
     @Override
     public void observe(long latest) {
         observed = Math.max(observed, latest);
+        if (hasFoundTime()) {
+            rows.stop();
+        }
+    }
+
+    /// Whether it has stopped, and the [#rest] is to wait for its turn.
+    boolean hasFoundTime() {
+        return seeksTime && observed != Long.MIN_VALUE && !mark.isRead();
+    }
+
+    /// What is still to be read after a stop.
+    WaitingObject rest() {
+        return hasFoundTime() ? origin.with(new ObjectTimes(observed, 0)) : origin;
+    }
+
+    boolean seeksTime() {
+        return seeksTime;
     }
 
     @Override
@@ -76,12 +107,14 @@ final class ObjectCursor<T> implements Source.Partition<T>, TimedPartition {
     @Override
     public Supply read(Emitter<T> out) throws IOException {
         rows.next().ifPresent(next -> {
+            passingOn.accept(next.events());
             next.broken().forEach(out::broken);
             next.events().forEach(out::emit);
             mark = next.mark();
             events += next.events().size();
         });
-        if (rows.failure().isPresent()) {
+        // The rest has the same id, and the worker does not read a partition again that has ended.
+        if (rows.failure().isPresent() || hasFoundTime()) {
             return Supply.UNAVAILABLE;
         }
         return !rows.hasEnded() ? Supply.MORE : follows ? Supply.CAUGHT_UP : Supply.ENDED;

@@ -17,24 +17,15 @@ final class ObjectScan<T> implements Source.Partition<T> {
     final ObjectRows<T> rows;
     private final String id;
     private final EventTimes times;
-    private final boolean isSorted;
     private long earliest = TIME_MAX;
     private long latest = -TIME_MAX;
     private long disorder;
 
-    /// @param isSorted whether the user has declared that, so that the first events are enough
-    ObjectScan(
-            ObjectRows.Pool<T> pool,
-            WaitingObject origin,
-            StoredObject object,
-            ObjectMark mark,
-            EventTimes times,
-            boolean isSorted) {
+    ObjectScan(ObjectRows.Pool<T> pool, WaitingObject origin, StoredObject object, ObjectMark mark, EventTimes times) {
         this.origin = origin;
-        this.rows = new ObjectRows<>(pool, object, mark, isSorted);
+        this.rows = new ObjectRows<>(pool, object, mark, false);
         this.id = "scan " + ObjectMark.atStart(object).id();
         this.times = times;
-        this.isSorted = isSorted;
     }
 
     @Override
@@ -50,9 +41,6 @@ final class ObjectScan<T> implements Source.Partition<T> {
     @Override
     public Supply read(Emitter<T> out) throws IOException {
         rows.next().ifPresent(next -> times.find(next.events(), this::add));
-        if (isSorted && hasTime()) {
-            rows.stop();
-        }
         return rows.hasEnded() || rows.failure().isPresent() ? Supply.UNAVAILABLE : Supply.MORE;
     }
 
@@ -63,13 +51,10 @@ final class ObjectScan<T> implements Source.Partition<T> {
         disorder = Math.max(disorder, latest - bounded);
     }
 
-    /// A time far ahead of the clock is probably wrong, and must not move event time.
-    private boolean hasTime() {
-        return earliest <= System.currentTimeMillis() + Timing.AHEAD_MAX;
-    }
-
     /// The object with what is known at the end.
     WaitingObject result() {
-        return origin.with(hasTime() ? new ObjectTimes(earliest, isSorted ? 0 : disorder) : ObjectTimes.UNKNOWN);
+        // A time far ahead of the clock is probably wrong, and must not move event time.
+        boolean hasTime = earliest <= System.currentTimeMillis() + Timing.AHEAD_MAX;
+        return origin.with(hasTime ? new ObjectTimes(earliest, disorder) : ObjectTimes.UNKNOWN);
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// rows are ordered. So event time waits at the earliest time that an unread event of the backlog may have. That is any
 /// time, unless the [ScanPolicy] has had the objects scanned. Not thread safe.
 final class OpenObjects<T> implements AutoCloseable {
-    private static final int OPEN_MAX = Thresholds.of(16, 2);
+    static final int OPEN_MAX = Thresholds.of(16, 2);
 
     final ObjectBacklog backlog = new ObjectBacklog();
     private final BucketInput input;
@@ -62,7 +62,7 @@ final class OpenObjects<T> implements AutoCloseable {
     }
 
     /// Takes the waiting objects as a backlog, however few they are.
-    void resumeBacklog() {
+    void beginBacklog() {
         isCrowded = true;
     }
 
@@ -102,16 +102,18 @@ final class OpenObjects<T> implements AutoCloseable {
 
     /// Replaces objects that have been read by those that wait, and returns the partitions.
     List<Source.Partition<T>> rotate() {
+        open.values().stream().filter(ObjectCursor::hasFoundTime).toList().forEach(this::putBack);
         List.copyOf(open.values()).stream().filter(each -> each.rows.hasEnded()).forEach(this::end);
         endScans();
         recent.expire();
         isCrowded |= open.size() + scans.size() + backlog.size() > OPEN_MAX;
         ScanPolicy timed = policy;
         if (timed != null) {
+            isCrowded |= timed.isUnsorted();
             open.values().stream().filter(_ -> isCrowded).forEach(ObjectCursor::joinBacklog);
             // The rest of a large object would keep all windows open for as long as it takes.
             openOfBacklog()
-                    .filter(each -> timed.wantsScanOf(each.origin))
+                    .filter(each -> !each.seeksTime() && timed.wantsScanOf(each.origin))
                     .toList()
                     .forEach(this::putBack);
         }
@@ -150,12 +152,17 @@ final class OpenObjects<T> implements AutoCloseable {
         StoredObject object = next.object(input.path());
         ObjectMark mark = marks.get(ObjectMark.keyOf(object.path())).orElseThrow();
         recent.remove(mark.key());
-        if (policy != null && isCrowded && policy.wantsScanOf(next)) {
-            scans.put(mark.key(), new ObjectScan<>(pool, next, object, mark, policy.times(), policy.isSorted()));
+        if (policy == null) {
+            open.put(mark.key(), new ObjectCursor<>(pool, next, object, mark, false, _ -> {}));
             return;
         }
-        ObjectCursor<T> cursor = new ObjectCursor<>(pool, next, object, mark);
-        if (policy != null && isCrowded) {
+        boolean needsTimes = isCrowded && policy.wantsScanOf(next);
+        if (needsTimes && !policy.isSorted()) {
+            scans.put(mark.key(), new ObjectScan<>(pool, next, object, mark, policy.times()));
+            return;
+        }
+        ObjectCursor<T> cursor = new ObjectCursor<>(pool, next, object, mark, needsTimes, policy.times()::passingOn);
+        if (isCrowded) {
             cursor.joinBacklog();
         }
         open.put(mark.key(), cursor);
@@ -174,7 +181,7 @@ final class OpenObjects<T> implements AutoCloseable {
     private void putBack(ObjectCursor<T> cursor) {
         cursor.rows.stop();
         remove(cursor);
-        backlog.add(cursor.origin);
+        backlog.add(cursor.rest());
         isCrowded = true;
     }
 

@@ -48,6 +48,11 @@ final class ScanPolicy {
         return input.isSorted().orElse(false);
     }
 
+    /// Whether the user has declared that any object may have any time, so that even a single one is a backlog.
+    boolean isUnsorted() {
+        return !input.isSorted().orElse(true);
+    }
+
     /// Takes the state of a round.
     ///
     /// @param time that the slowest partition of the job has reached
@@ -82,9 +87,18 @@ final class ScanPolicy {
         if (objects == 0 || input.isSorted().isPresent()) {
             return;
         }
-        owed = objects;
-        if (!hasWarnedOfHeap) {
-            hasWarnedOfHeap = true;
+        boolean mayScan = times.areRepeatable();
+        owed = mayScan ? objects : 0;
+        if (hasWarnedOfHeap) {
+            return;
+        }
+        hasWarnedOfHeap = true;
+        if (!mayScan) {
+            warnings.warn(
+                    "open windows are filling the heap, but the objects of " + input.path()
+                            + " cannot be scanned for their times, as the steps before timedBy do not give the same events twice."
+                            + " If the rows of each object are in the order of their times, set the source's option 'sorted' to yes");
+        } else {
             warnings.warn("open windows are filling the heap, so " + objects + " objects of " + input.path()
                     + " are read twice, first to learn their times"
                     + (times.isFirstStep() ? "" : "; the steps before timedBy also run twice")

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An object that is to be read. A worker may have a million, so its strings are bytes.
 ///
-/// @param scanned the result of its [ObjectScan], if it had one
+/// @param scanned the result of its [ObjectScan], or what the first rows of a sorted object have shown
 /// @param sinceNanos when it was listed, or has failed
 /// @param isOld whether the first listing had it, so that it may have been there for long
 @SuppressWarnings("ArrayRecordComponent") // it is never compared

@@ -155,7 +155,7 @@ final class InputReader implements Emitter<Object>, Closeable {
                         Duration.ofMillis(rules.silence())));
         rules.ownTimes()
                 .ifPresent(own -> bucket().ifPresent(objects ->
-                        objects.timedBy(new InputTimes(own, rules.disorder(), roundState), restored.keySet())));
+                        objects.timedBy(new InputTimes(own, rules.disorder(), runner, roundState), restored.keySet())));
     }
 
     String label() {

@@ -111,6 +111,15 @@ final class StepRunner implements StepContext {
         setAside += results;
     }
 
+    /// This step, and all that its events reach.
+    Stream<StepRunner> withFollowing() {
+        return Stream.concat(Stream.of(this), following.stream().flatMap(StepRunner::withFollowing));
+    }
+
+    long received() {
+        return in;
+    }
+
     long passedOn() {
         return out;
     }

@@ -9,6 +9,7 @@ import dev.hypha.spi.internal.StoredObject;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,12 +42,14 @@ class ObjectMarksTest {
 
     @ParameterizedTest
     @CsvSource({
-        "046231046b31020265, true, false",
-        "046231046b31020265000010415141414167453d, false, false",
-        "046231046b310202650000104151414141674542, false, true"
+        "046231046b31020265, true,",
+        "046231046b31020265000010415141414167453d, false,",
+        "046231046b310202650000104151414141674542, false, SHORT_OF_HEAP",
+        "046231046b310202650000104151454141674543, true, LONG_LISTING"
     })
-    void mailKeepsTheFormOfAListOfObjects(String hex, boolean endsListing, boolean isShortOfHeap) {
-        BucketMail mail = new BucketMail(List.of(object(1)), endsListing, List.of(), false, isShortOfHeap);
+    void mailKeepsTheFormOfAListOfObjects(String hex, boolean endsListing, BucketMail.Hint hint) {
+        BucketMail mail = new BucketMail(
+                List.of(object(1)), endsListing, List.of(), false, hint == null ? Set.of() : Set.of(hint));
         assertEquals(hex, HexFormat.of().formatHex(mail.bytes("b1")));
         assertEquals(mail, BucketMail.read(HexFormat.of().parseHex(hex)));
     }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,8 +26,8 @@ class ReleasedBucketMailTest {
                     .goneSince(500_000))
             .toList();
     private static final List<BucketMail> MAIL = List.of(
-            new BucketMail(List.of(LISTED), true, GONE, false, false),
-            new BucketMail(List.of(), false, List.of(), true, false));
+            new BucketMail(List.of(LISTED), true, GONE, false, Set.of()),
+            new BucketMail(List.of(), false, List.of(), true, Set.of()));
 
     /// Writes the fixture into a folder, with one mail in each line.
     public static void main(String[] arguments) throws IOException {
