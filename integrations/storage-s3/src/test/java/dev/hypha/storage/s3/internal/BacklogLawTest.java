@@ -176,8 +176,13 @@ class BacklogLawTest {
         }
     }
 
-    private static StreamProgress end(FileSource<String> lines, Function<Input<String>, EventStream<String>> steps, int workers) throws Exception {
-        try (RunningStream job = counting(lines, steps).sink("out", new MemorySink()).workers(workers).start()) {
+    private static StreamProgress end(
+            FileSource<String> lines, Function<Input<String>, EventStream<String>> steps, int workers)
+            throws Exception {
+        try (RunningStream job = counting(lines, steps)
+                .sink("out", new MemorySink())
+                .workers(workers)
+                .start()) {
             return job.join();
         }
     }

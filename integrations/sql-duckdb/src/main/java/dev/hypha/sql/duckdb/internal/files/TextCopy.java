@@ -36,8 +36,7 @@ record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Opt
 
     /// Puts small files together, because each copy costs milliseconds. One that may still grow stays alone.
     ///
-    /// @param isPaced whether the groups begin small and double, so that a [Pace] learns early how long all will
-    take
+    /// @param isPaced whether the groups begin small and double, so that a [Pace] learns the speed early
     static List<List<DataFile>> groups(List<DataFile> files, ReadPath chosen, boolean isPaced) {
         List<List<DataFile>> groups = new ArrayList<>();
         long nextRoom = isPaced ? FIRST_PACED_BYTES : GROUP_BYTES;
