@@ -71,12 +71,14 @@ public final class Postgres {
                 .start();
     }
 
-    /// SIGKILL, to the server and so to all its processes.
+    /// SIGKILL, to the server and all its processes. One that survived would keep the server from starting again.
     public void kill() throws IOException {
         Path pidFile = pidFile();
         ProcessHandle postmaster = postmaster();
         command = command(postmaster.info());
+        List<ProcessHandle> backends = postmaster.descendants().toList();
         boolean unusedAsked = postmaster.destroyForcibly();
+        backends.forEach(ProcessHandle::destroyForcibly);
         ProcessHandle unusedEnded = postmaster.onExit().join();
         Files.delete(pidFile);
     }
@@ -118,7 +120,7 @@ public final class Postgres {
         Process process = launch();
         for (int attempt = 1; !accepts(); attempt++) {
             if (attempt == ATTEMPTS_MAX) {
-                throw new IOException("PostgreSQL does not start again; see its output in " + data);
+                throw new IOException("PostgreSQL does not start again: " + Files.readString(data.resolve("again.log")));
             }
             if (!process.isAlive()) { // those it had before have not all ended yet
                 process = launch();
