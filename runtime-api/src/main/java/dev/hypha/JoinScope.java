@@ -162,8 +162,8 @@ public interface JoinScope<R> extends AutoCloseable {
     /// Lets [#close] return as soon as each call has an outcome, for an answer that must be in time.
     ///
     /// ```java
-    /// try (JoinScope<Quote> scope = runtime.<Quote>scope(8).within(Duration.ofSeconds(1)).waitOnlyForOutcomes()) {
-    ///     quotes = scope.outcomes(callsBySupplier);
+    /// try (JoinScope<Bill> scope = runtime.<Bill>scope(8).within(Duration.ofSeconds(1)).waitOnlyForOutcomes()) {
+    ///     ...
     /// }
     /// ```
     ///
