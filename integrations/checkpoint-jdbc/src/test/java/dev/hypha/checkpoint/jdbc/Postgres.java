@@ -120,7 +120,8 @@ public final class Postgres {
         Process process = launch();
         for (int attempt = 1; !accepts(); attempt++) {
             if (attempt == ATTEMPTS_MAX) {
-                throw new IOException("PostgreSQL does not start again: " + Files.readString(data.resolve("again.log")));
+                throw new IOException(
+                        "PostgreSQL does not start again: " + Files.readString(data.resolve("again.log")));
             }
             if (!process.isAlive()) { // those it had before have not all ended yet
                 process = launch();
