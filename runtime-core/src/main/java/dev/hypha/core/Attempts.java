@@ -80,8 +80,7 @@ final class Attempts {
     /// Sends an attempt to the same process again, over a new connection.
     void sendAgain(SpawnedCall<?> call, CallerLink broken, CallerLink link) {
         if (call.wins(CallerState.Event.RUN, broken)) {
-            call.extras().hasRun(new Failure.Lost(link.peerId())); // it may have, so no other node may get it
-            call.extras().onlyNode = link.peerId();
+            call.extras().resentTo(link.peerId());
             call.placeAgain();
             sendOver(link, call);
         }

@@ -39,12 +39,16 @@ final class Balancing {
         boolean mayMove =
                 Moves.mayMove(spawned) && isChosenByLoad(call.placement().strategy());
         if (mayMove) {
-            spawned.extras().isBalanced = true;
+            spawned.extras().enterBalancing();
         }
         synchronized (this) {
             balancer.busy(idOf(link));
             if (mayMove && !spawned.isDone()) {
-                Kind kind = new Kind(call.function().id(), call.unit(), call.placement(), spawned.known().failedAt);
+                Kind kind = new Kind(
+                        call.function().id(),
+                        call.unit(),
+                        call.placement(),
+                        spawned.known().history().failedNodes());
                 balancer.add(spawned, idOf(link), kind, spawned.priority());
             }
         }
@@ -57,7 +61,7 @@ final class Balancing {
 
     /// Records that a call starts, or that its attempt has ended.
     void stopsWaiting(SpawnedCall<?> call) {
-        if (call.known().isBalanced) {
+        if (call.known().isBalanced()) {
             synchronized (this) {
                 balancer.remove(call);
             }
@@ -100,14 +104,14 @@ final class Balancing {
 
     private void move(Balancer.Move<NodeId, SpawnedCall<?>> move) {
         SpawnedCall<?> call = move.call();
-        call.extras().movesTo = move.to();
+        call.extras().search().directTo(move.to());
         boolean isTaken = switch (call.target()) {
             case CallerLink link -> call.takeBack(link);
             case LocalExecution here -> FailedAttempt.takeBack(here);
             case null, default -> false;
         };
         if (!isTaken) {
-            call.extras().movesTo = null;
+            var _ = call.extras().search().takeDirection();
         }
     }
 
@@ -163,7 +167,7 @@ final class Balancing {
                     && !other.isFull(call.placement().rules().resources())
                     && !(other.link == null && node.departure().isDraining())
                     && node.fencing().refusal(call.function(), other.link == null) == null
-                    && !spawned.known().failedAt.contains(to)
+                    && !spawned.known().history().failedNodes().contains(to)
                     && !node.health().skipped(call).contains(to)
                     && (present == null || Chooser.isAsNear(call.placement().strategy(), present.info(), other.info()));
         }

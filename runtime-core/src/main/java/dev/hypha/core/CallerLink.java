@@ -48,7 +48,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private volatile boolean givenUp;
     private volatile boolean closing;
     private volatile boolean closed;
-    private volatile @Nullable ValueCodec agreed;
+    private volatile @Nullable ValueCodec agreedCodec;
 
     /// The owner of the connection.
     interface Owner {
@@ -184,7 +184,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
             case FrameType.BACKLOG -> outgoing.onBacklog(frame);
             case FrameType.VOTE -> node.peers().witnesses().onAnswer(this, frame);
             case FrameType.GOAWAY -> onGoAway(frame.flags());
-            case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
+            case FrameType.FORMS -> agreedCodec = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
             case FrameType.FACTS -> {
@@ -319,6 +319,6 @@ final class CallerLink implements ChannelLink, FrameHandler {
     /// The codec of the [Agreements], once the peer has made its offer.
     @Nullable
     ValueCodec agreed() {
-        return agreed;
+        return agreedCodec;
     }
 }

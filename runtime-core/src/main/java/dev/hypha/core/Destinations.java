@@ -33,7 +33,7 @@ final class Destinations {
     private final Supplier<List<Destination>> source;
     private final DrainedNodes drained = new DrainedNodes();
     private final Chooser chooser = new Chooser();
-    private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> changeListeners = ConcurrentHashMap.newKeySet();
     private volatile NodesView<Destination> view;
     private volatile @Nullable UnitView units;
 
@@ -55,8 +55,8 @@ final class Destinations {
             }
         }
         Call<?> call = spawned.call();
-        Set<Object> tried = spawned.known().tried;
-        Set<NodeId> failedAt = spawned.known().failedAt;
+        Set<Object> tried = spawned.known().search().refusingNodes();
+        Set<NodeId> failedAt = spawned.known().history().failedNodes();
         NodesView<Destination> remaining = remaining(current, spawned.known());
         @Nullable Destination chosen = movedTo(current, spawned);
         if (SuspectCalls.isSuspect(spawned)) {
@@ -82,17 +82,18 @@ final class Destinations {
         }
         PlacementReasons reasons = new PlacementReasons(current, call);
         @Nullable Failure unable = reasons.unable();
-        return unable == null
-                ? new Choice.Nowhere(tried.isEmpty() ? reasons.unplaced() : null)
-                : new Choice.Unable(unable);
+        if (unable != null) {
+            return new Choice.Unable(unable);
+        }
+        return tried.isEmpty() ? new Choice.Nowhere(reasons.unplaced()) : new Choice.AllRefused();
     }
 
     /// A call may come back from a lost or draining node before the view shows that. Suspected nodes must then not
     /// be left out in its favour.
     private static NodesView<Destination> remaining(NodesView<Destination> current, SpawnExtras more) {
-        Set<Object> tried = more.tried;
+        Set<Object> tried = more.search().refusingNodes();
         if (tried.isEmpty()
-                || !(more.lastRefusal instanceof Failure.NotStarted)
+                || !(more.search().lastRefusal() instanceof Failure.NotStarted)
                 || current.candidates().stream().noneMatch(Destination::isLastResort)) {
             return current;
         }
@@ -103,11 +104,10 @@ final class Destinations {
 
     /// The node for which a call was taken back, if it still takes the call.
     private static @Nullable Destination movedTo(NodesView<Destination> current, SpawnedCall<?> spawned) {
-        @Nullable NodeId id = spawned.known().movesTo;
+        @Nullable NodeId id = spawned.known().search().takeDirection();
         if (id == null) {
             return null;
         }
-        spawned.extras().movesTo = null;
         @Nullable Destination found = current.find(id);
         return found != null && found.welcomes(spawned.call()) ? found : null;
     }
@@ -124,7 +124,12 @@ final class Destinations {
                 return occupied.contains(usual.info().id()) ? null : usual;
             }
             return best(
-                    current, call, spawned.sequence(), union(more.tried, occupied, Set.of()), more.failedAt, spawned);
+                    current,
+                    call,
+                    spawned.sequence(),
+                    union(more.search().refusingNodes(), occupied, Set.of()),
+                    more.history().failedNodes(),
+                    spawned);
         });
     }
 
@@ -140,7 +145,7 @@ final class Destinations {
         Call<?> call = spawned.call();
         return !call.placement().rejecting()
                 && !FunctionInfo.isInternal(call.function().name())
-                && (spawned.known().tried.isEmpty()
+                && (spawned.known().search().refusingNodes().isEmpty()
                         || call.placement().rules().node().isEmpty())
                 && drained.anyAdmits(call, node.options().placementTimeout());
     }
@@ -216,9 +221,12 @@ final class Destinations {
         }
         @Nullable Destination from = current.find(waitsAt);
         // A node that fails calls always has room.
-        Set<Object> excluded = union(Set.of(waitsAt), node.health().skipped(call), spawned.known().failedAt);
-        if (!spawned.known().needsSuccessor) { // else the last of them was only away, and may be back
-            excluded.addAll(spawned.known().tried);
+        Set<Object> excluded = union(
+                Set.of(waitsAt),
+                node.health().skipped(call),
+                spawned.known().history().failedNodes());
+        if (!spawned.known().search().expectsSuccessor()) { // else the last of them was only away, and may be back
+            excluded.addAll(spawned.known().search().refusingNodes());
         }
         @Nullable Destination other = chooser.choose(current, call, spawned.sequence(), excluded, null);
         while (other != null
@@ -326,8 +334,8 @@ final class Destinations {
 
     /// Lets the calls that wait for a node try again.
     void lookAgain() {
-        for (Runnable each : List.copyOf(waiting)) {
-            waiting.remove(each);
+        for (Runnable each : List.copyOf(changeListeners)) {
+            changeListeners.remove(each);
             each.run();
         }
     }
@@ -344,9 +352,9 @@ final class Destinations {
     /// Runs an action at the next change of the nodes, or after a timeout.
     void whenChanged(Runnable action, long timeoutNanos) {
         Runnable once = new Once(action);
-        waiting.add(once);
+        changeListeners.add(once);
         var unusedTimer = node.timers().afterNanos(timeoutNanos, () -> {
-            waiting.remove(once);
+            changeListeners.remove(once);
             once.run();
         });
     }

@@ -40,8 +40,8 @@ final class DetachedFailures {
         SpawnExtras more = call.known();
         // A node that refuses the call as a repetition has it, and logs its failure itself.
         if (failure != null
-                && !more.handedOver
-                && !(more.onlyNode != null && failure.code().equals("HYP-CALL-009"))) {
+                && !more.isHandedOver()
+                && !(more.history().isResent() && failure.code().equals("HYP-CALL-009"))) {
             warn(call.node.id(), call.call().function(), call.id(), call.call().name(), failure);
         }
     }

@@ -3,37 +3,30 @@ package dev.hypha.core;
 import dev.hypha.CallOptions;
 import dev.hypha.Failure;
 import dev.hypha.RetryPolicy;
+import dev.hypha.core.internal.caller.AttemptHistory;
+import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.caller.OpenCalls;
 import dev.hypha.core.internal.caller.RetryDecision;
-import dev.hypha.core.internal.caller.SpawnExtras;
-import dev.hypha.core.internal.caller.StartRate;
+import dev.hypha.core.internal.caller.WaitReason;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.support.TimeLimit;
-import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Places the attempts of the calls that a node spawns: chooses where each goes, hands it to the [Attempts], and
 /// keeps the calls that wait for a node or for their next attempt.
 final class Dispatcher {
-    /// The pause before a moved call looks for a node again.
-    private static final long MOVE_PAUSE_NANOS = 50_000_000;
-
-    private static final long MEMORY_PAUSE_NANOS = 50_000_000;
-    private static final int MEMORY_DOUBLINGS_MAX = 5;
-    /// About one minute.
-    private static final int CHILD_MEMORY_WAITS_MAX = 55;
 
     private final NodeParts node;
     private final PendingCalls pending = new PendingCalls();
     private final OpenCalls open = new OpenCalls();
-    private final WorkerWaits workerWaits;
+    private final NodeWaits nodeWaits;
     private final Attempts attempts;
     private final UnsentCalls unsent;
 
     Dispatcher(NodeParts node) {
         this.node = node;
-        this.workerWaits = new WorkerWaits(node);
+        this.nodeWaits = new NodeWaits(node);
         this.attempts = new Attempts(node);
         this.unsent = new UnsentCalls(node);
     }
@@ -119,180 +112,119 @@ final class Dispatcher {
             return; // it is no longer pending
         }
 
-        @Nullable StartRate rate = call.known().rate;
-        if (rate != null && call.known().ratedAttempt != call.attempt()) {
-            if (enterPending(call)) {
-                RatedAttempt.await(call, rate);
-            }
+        @Nullable WaitReason rate = call.known().rateAhead();
+        if (rate != null) {
+            placeAfter(call, rate);
             return;
         }
-
-        if (call.known().fitsLater && call.hasKey() && !call.call().placement().rejecting()) {
+        NodeSearch search = call.known().search();
+        if (search.expectsCapacity()
+                && call.hasKey()
+                && !call.call().placement().rejecting()) {
             allRefused(call); // another node would not know its key
             return;
         }
-
-        long seen = call.known().needsSuccessor || call.call().options().retry().attempts() > 1
+        long view = search.expectsSuccessor() || call.call().options().retry().attempts() > 1
                 ? node.peers().destinations().viewNumber()
                 : 0;
         switch (node.peers().destinations().choose(call)) {
-            case Choice.Here _ -> {
-                @Nullable Failure refusal = attempts.runHere(call);
-                if (refusal != null) {
-                    SpawnExtras more = call.extras();
-                    more.refusedBy(node.id());
-                    more.lastRefusal = refusal;
-                    more.fitsLater |= refusal instanceof Failure.Rejected;
-                    dispatchAfter(call, 0);
-                }
-            }
+            case Choice.Here _ -> runHere(call);
             case Choice.There(var link) -> attempts.sendOver(link, call);
-            case Choice.Apart _ -> {
-                if (enterPending(call)) {
-                    node.suspects().await(call);
-                }
+            case Choice.Apart _ -> placeAfter(call, new WaitReason.OtherSuspects());
+            case Choice.NoNode none ->
+                nodeWaits
+                        .reasonToWait(call, none, view)
+                        .ifPresentOrElse(reason -> placeAfter(call, reason), () -> stopSearching(call, none));
+        }
+    }
+
+    private void runHere(SpawnedCall<?> call) {
+        @Nullable Failure refusal = attempts.runHere(call);
+        if (refusal != null) {
+            NodeSearch search = call.extras().search();
+            search.refusedBy(node.id(), refusal);
+            if (refusal instanceof Failure.Rejected) {
+                search.capacityPromised();
             }
-            case Choice.Later(long view) -> waitForNodes(call, view);
-            case Choice.Unable(var why) when waitsForWorker(call, why, seen) -> {}
-            case Choice.Nowhere(var why) when why != null && waitsForWorker(call, why, seen) -> {}
-            case Choice.Unable _, Choice.Nowhere _
-            when call.known().lastRun instanceof Failure.Moved -> waitToMove(call);
-            case Choice.Unable _, Choice.Nowhere _
-            when call.known().needsSuccessor && waitsForSuccessor(call, seen) -> {}
+            placeAfter(call, WaitReason.READY);
+        }
+    }
+
+    /// Fails or retries a call that has no node, and may not wait for one.
+    private void stopSearching(SpawnedCall<?> call, Choice.NoNode none) {
+        NodeSearch search = call.known().search();
+        switch (none) {
+            case Choice.Later _ -> call.failUnplaced(node.peers().destinations().unplaced(call.call()));
+            case Choice.NoNode _
+            when call.known().history().lastRun() instanceof Failure.Moved -> call.failUnplaced(search.lastRefusal());
             case Choice.Unable(var why) -> call.failUnplaced(why);
-            case Choice.Nowhere(var why) -> {
-                if (why == null || call.known().needsSuccessor) {
-                    allRefused(call);
-                } else {
-                    call.failUnplaced(why);
-                }
-            }
+            case Choice.Nowhere(var why) when !search.expectsSuccessor() -> call.failUnplaced(why);
+            case Choice.Nowhere _, Choice.AllRefused _ -> allRefused(call);
         }
     }
 
-    // ---- waiting
-
-    /// Lets a call wait, because no node that may run it is connected, but one may connect soon.
-    private void waitForNodes(SpawnedCall<?> call, long view) {
-        if (hasWaitedLongEnough(call)) {
-            Failure why = node.peers().destinations().unplaced(call.call());
-            if (!waitsForWorker(call, why, view)) {
-                call.failUnplaced(why);
-            }
-            return;
-        }
-        waitForChange(call, view);
-    }
-
-    /// Lets a call wait that no node may run.
-    ///
-    /// @return false if its retry policy has no time for that
-    private boolean waitsForWorker(SpawnedCall<?> call, Failure why, long view) {
-        long nanos = workerWaits.nanosLeft(call, why);
-        if (nanos > 0 && enterPending(call)) {
-            workerWaits.await(call, why, view, nanos);
-        }
-        return nanos > 0;
-    }
-
-    private boolean hasWaitedLongEnough(SpawnedCall<?> call) {
-        return call.extras()
-                .hasWaitedLongEnough(
-                        node.options().placementTimeout(),
-                        node.peers().destinations().drainAhead(call.call()));
-    }
-
-    private void waitForChange(SpawnedCall<?> call, long view) {
-        SpawnExtras more = call.extras();
-        if (enterPending(call)) {
-            node.peers()
-                    .destinations()
-                    .whenChangedSince(view, () -> dispatchElsewhere(call), more.placingUntilNanos - System.nanoTime());
-        }
-    }
-
-    /// Lets a call of a draining or lost node wait for another node, or for the return of that one.
-    ///
-    /// @return false if it has waited long enough
-    private boolean waitsForSuccessor(SpawnedCall<?> call, long view) {
-        SpawnExtras more = call.extras();
-        if (hasWaitedLongEnough(call)) {
-            return false;
-        }
-        if (more.tried.isEmpty()) {
-            waitForChange(call, view);
-        } else {
-            tryAllAgain(call); // the node may be back already, and then no change follows
-        }
-        return true;
-    }
-
-    /// Lets a call wait that a draining node has given back while it ran, because no other node accepts it yet.
-    private void waitToMove(SpawnedCall<?> call) {
-        SpawnExtras more = call.extras();
-        if (hasWaitedLongEnough(call)) {
-            call.failUnplaced(more.lastRefusal);
-            return;
-        }
-        tryAllAgain(call);
-    }
-
-    private void tryAllAgain(SpawnedCall<?> call) {
-        call.extras().tried = Set.of();
-        dispatchAfter(call, MOVE_PAUSE_NANOS);
-    }
-
-    /// Retries or fails a call after all nodes that may run it have refused it.
+    /// Goes on with a call after all nodes that may run it have refused it.
     private void allRefused(SpawnedCall<?> call) {
-        SpawnExtras more = call.extras();
-        more.tried = Set.of();
-        more.needsSuccessor = false;
-        if (fitsLater(call)) {
-            long pause = MEMORY_PAUSE_NANOS << Math.min(more.laterWaits++, MEMORY_DOUBLINGS_MAX);
-            dispatchAfter(call, ThreadLocalRandom.current().nextLong(pause / 2, pause));
-        } else if (RetryDecision.ofAllRefused(more.lastRefusal, FailedAttempt.progressOf(call))
+        NodeSearch search = call.extras().search();
+        Optional<WaitReason> capacity = NodeWaits.forCapacity(call);
+        search.startOver();
+        if (capacity.isPresent()) {
+            placeAfter(call, capacity.get());
+        } else if (RetryDecision.ofAllRefused(search.lastRefusal(), FailedAttempt.progressOf(call))
                 == RetryDecision.AGAIN) {
-            retry(call, more.lastRefusal);
+            retry(call, search.lastRefusal());
         } else {
-            call.failUnplaced(more.lastRefusal);
+            call.failUnplaced(search.lastRefusal());
         }
-    }
-
-    /// Whether a call tries again until a node has the memory for its arguments, has loaded its unit, or has room for
-    /// its key. A child gives up at last, because its own ancestors may hold that memory.
-    private static boolean fitsLater(SpawnedCall<?> call) {
-        SpawnExtras more = call.extras();
-        boolean waits = more.fitsLater;
-        more.fitsLater = false;
-        return waits
-                && !call.call().placement().rejecting()
-                && (call.parentExecution() == null || more.laterWaits < CHILD_MEMORY_WAITS_MAX);
     }
 
     /// Begins the next attempt of a call, and places it after the pause of the call's [RetryPolicy].
     void retry(SpawnedCall<?> call, Failure why) {
         RetryPolicy policy = call.call().options().retry();
-        call.extras().attempt++;
+        AttemptHistory history = call.extras().history();
+        history.retried();
         call.observer.retried(why);
-        dispatchAfter(
-                call, policy.pauseBefore(call.attempt() - call.extras().moves).toNanos());
+        placeAfter(
+                call,
+                new WaitReason.Retry(
+                        policy.pauseBefore(history.countedAttempts()).toNanos()));
     }
 
-    /// Places the next attempt of a call after a pause, on a separate thread.
-    void dispatchAfter(SpawnedCall<?> call, long pauseNanos) {
-        if (!enterPending(call)) {
+    // ---- waiting
+
+    /// Keeps a call pending while it has a reason to wait, and then places it. Every wait begins here.
+    void placeAfter(SpawnedCall<?> call, WaitReason reason) {
+        if (!enterPending(call, reason)) {
             return;
         }
-        if (pauseNanos == 0) {
-            dispatchElsewhere(call);
-        } else {
-            var unusedTimer = node.timers().afterNanos(pauseNanos, () -> dispatchElsewhere(call));
+        switch (reason) {
+            case WaitReason.Ready _ -> wake(call);
+            case WaitReason.Rate rated -> RatedAttempt.await(call, rated.rate());
+            case WaitReason.OtherSuspects _ -> node.suspects().await(call);
+            case WaitReason.Retry(long nanos) -> wakeAfter(call, nanos);
+            case WaitReason.Successor(long nanos) -> wakeAfter(call, nanos);
+            case WaitReason.Capacity(long nanos) -> wakeAfter(call, nanos);
+            case WaitReason.ExpectedNode(long view, long nanos) -> wakeAtChange(call, view, nanos);
+            case WaitReason.NewWorker worker -> wakeAtChange(call, worker.view(), worker.timeoutNanos());
         }
     }
 
-    /// Places a pending call, on a separate thread.
-    void dispatchElsewhere(SpawnedCall<?> call) {
+    private void wakeAtChange(SpawnedCall<?> call, long view, long timeoutNanos) {
+        node.peers().destinations().whenChangedSince(view, () -> wake(call), timeoutNanos);
+    }
+
+    private void wakeAfter(SpawnedCall<?> call, long pauseNanos) {
+        if (pauseNanos == 0) {
+            wake(call);
+        } else {
+            var unusedTimer = node.timers().afterNanos(pauseNanos, () -> wake(call));
+        }
+    }
+
+    /// Ends the wait of a pending call, and places it on a separate thread.
+    void wake(SpawnedCall<?> call) {
         if (!call.isDone()) {
+            call.known().waits().wake();
             Thread.startVirtualThread(() -> {
                 try {
                     dispatch(call);
@@ -306,13 +238,13 @@ final class Dispatcher {
     /// Lets a call wait, with the arguments that it has now.
     ///
     /// @return false if the call has ended, for example because the node is closed
-    private boolean enterPending(SpawnedCall<?> call) {
+    private boolean enterPending(SpawnedCall<?> call, WaitReason reason) {
         try {
             SpawnArguments.save(call);
         } catch (RuntimeException | Error e) {
             call.fail(Attempts.unencodable(call, e));
             return false;
         }
-        return pending.add(call);
+        return pending.add(call, reason);
     }
 }

@@ -3,10 +3,13 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.CallerState;
+import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.caller.SpawnExtras;
+import dev.hypha.core.internal.caller.WaitReason;
 import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.code.UnitOffers;
+import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.transport.Features;
 
 /// An attempt of a spawned call that has ended without a result, and what follows it: the same attempt on another
@@ -18,13 +21,14 @@ import dev.hypha.transport.Features;
 /// @param source the [CallerLink] or [LocalExecution] that was the target of the attempt
 /// @param state the [CallerState] in which the attempt was
 record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Object source, long state) {
-    static final String ROOM_ELSEWHERE = "it waited, and another node has room";
+    /// Ends an attempt that is taken back before it has left this node. It is recognized by its identity.
+    static final Failure TAKEN_BACK = new Failure.NotStarted("it waited, and another node has room");
 
     /// Takes a call out of this node's queue, so that it can run on another node.
     ///
     /// @return whether the call waited
     static boolean takeBack(LocalExecution waiting) {
-        return waiting.node.executions().admission().giveBack(waiting, new Failure.NotStarted(ROOM_ELSEWHERE));
+        return waiting.node.executions().admission().giveBack(waiting, TAKEN_BACK);
     }
 
     /// What the rules need to know of a call.
@@ -33,8 +37,8 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
         return new RetryDecision.Attempt(
                 call.call().retries(),
                 !call.isCancelRequested() && call.isIdempotent(),
-                call.attempt() - more.moves,
-                more.lostNodes().size());
+                more.history().countedAttempts(),
+                more.history().lostNodes().size());
     }
 
     /// Does what follows.
@@ -59,41 +63,29 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
             call.fail(SpawnedCall.CANCELLED);
             return;
         }
-        if (call.known().onlyNode != null && !failure.mayHaveRun()) {
+        if (call.known().history().isResent() && !failure.mayHaveRun()) {
             call.failUnplaced(failure);
             return;
         }
         call.known().leaveDomain();
         keepArguments();
         if (isTakenBack()) {
-            goElsewhere(new Failure.NotStarted(ROOM_ELSEWHERE));
+            goElsewhere(TAKEN_BACK);
             return;
         }
         if (failure instanceof Failure.Lost(var lost)) {
-            call.extras().lostWith(lost);
+            call.extras().history().lostWith(lost);
         }
         blameNode();
         if (source instanceof CallerLink && CallerState.isQueued(state)) {
-            call.extras().placingUntilNanos = 0; // a node had accepted it, so an earlier wait for nodes is over
+            call.extras().search().wasAccepted();
         }
-        call.extras().needsSuccessor = source instanceof CallerLink link
-                && !link.isUsable()
-                && (isCutOff() || failure instanceof Failure.NotStarted)
-                && call.call().placement().rules().node().isEmpty();
+        call.extras().search().cameBack(needsSuccessor());
         RetryDecision.Attempt attempt = progressOf(call);
         switch (isCutOff()
                 ? RetryDecision.ofCutOff(failure, where(), attempt, movesAfterCutOff())
                 : RetryDecision.of(failure, attempt)) {
-            case ANOTHER_NODE -> {
-                SpawnExtras more = call.extras();
-                if (!(source instanceof CallerLink link && link.isRetired())) { // else the node is not to blame
-                    more.refusedBy(where());
-                }
-                more.lastRefusal = isCutOff() ? NodeParts.draining(where()) : failure;
-                more.fitsLater |=
-                        source instanceof LocalExecution && failure instanceof Failure.Rejected && call.hasKey();
-                goElsewhere(more.lastRefusal);
-            }
+            case ANOTHER_NODE -> refused();
             case NODE_THAT_HAS_IT -> {
                 if (source instanceof CallerLink link
                         && link.callee().learns(call.call().function().id(), failure)) { // and is no candidate any more
@@ -104,11 +96,12 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
             }
             case GOES_ON -> goOnElsewhere();
             case AGAIN -> {
-                call.extras().hasRun(failure);
+                call.extras().ran(failure);
                 call.placeAgain();
                 node.dispatcher().retry(call, failure);
             }
-            case POISONED -> call.fail(new Failure.Poisoned(call.known().lostNodes()));
+            case POISONED ->
+                call.fail(new Failure.Poisoned(call.known().history().lostNodes()));
             case OUTCOME ->
                 call.fail(
                         switch (failure) {
@@ -120,6 +113,28 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                             default -> failure;
                         });
         }
+    }
+
+    private void refused() {
+        NodeSearch search = call.extras().search();
+        Failure why = isCutOff() ? OutcomeFrame.draining(where()) : failure;
+        if (source instanceof CallerLink link && link.isRetired()) {
+            search.handedBack(why); // the node is not to blame
+        } else {
+            search.refusedBy(where(), why);
+        }
+        if (source instanceof LocalExecution && failure instanceof Failure.Rejected && call.hasKey()) {
+            search.capacityPromised();
+        }
+        goElsewhere(why);
+    }
+
+    /// Whether the call has come back because its node drains or was lost, and may go to another one.
+    private boolean needsSuccessor() {
+        return source instanceof CallerLink link
+                && !link.isUsable()
+                && (isCutOff() || failure instanceof Failure.NotStarted)
+                && call.call().placement().rules().node().isEmpty();
     }
 
     /// Notes where the attempt has failed, so that the next one, and other calls, prefer other nodes.
@@ -135,7 +150,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
         // The node of a key must learn of a success, and may have one after a lost connection. So such a call leaves it
         // only when it has thrown there twice. All callers then take the same way, and still share each run.
         if (call.hasKey() ? isBroken && call.attempt() > 1 : failure.mayHaveRun()) {
-            call.extras().failedAt(where());
+            call.extras().history().failedAt(where());
         }
     }
 
@@ -159,6 +174,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
     }
 
     /// Whether the attempt has ended because this node took it back.
+    @SuppressWarnings("ReferenceEquality") // see TAKEN_BACK
     private boolean isTakenBack() {
         return (source instanceof CallerLink link && CallerState.phase(state) != CallerState.Phase.UNWRITTEN)
                 ? CallerState.phase(state) == CallerState.Phase.TAKEN_BACK
@@ -166,7 +182,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                                 || (!link.callee().reportsRoom()
                                         && failure instanceof Failure.Cancelled
                                         && !failure.mayHaveRun()))
-                : failure instanceof Failure.NotStarted(var reason) && reason.equals(ROOM_ELSEWHERE);
+                : failure == TAKEN_BACK;
     }
 
     /// Keeps the arguments that were copied for this node, because the program may have changed its own
@@ -176,7 +192,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                 && !failure.mayHaveRun()
                 && here.hasCallersClasses()
                 && !call.call().function().traits().argumentsImmutable()) {
-            call.extras().arguments = here.arguments();
+            call.extras().saveArguments(here.arguments());
         }
     }
 
@@ -184,19 +200,15 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
     private void goElsewhere(Failure why) {
         call.observer.refused(why);
         call.placeAgain();
-        node.dispatcher().dispatchAfter(call, 0);
+        node.dispatcher().placeAfter(call, WaitReason.READY);
     }
 
     /// Starts the next attempt from the checkpoint of the draining node. It does not count towards the caller's
     /// maximum number of attempts.
     private void goOnElsewhere() {
-        SpawnExtras more = call.extras();
-        more.hasRun(failure);
-        more.lastRefusal = failure;
-        more.moves++;
-        more.attempt++;
+        call.extras().moved(failure);
         call.observer.migrated(failure);
         call.placeAgain();
-        node.dispatcher().dispatchAfter(call, 0);
+        node.dispatcher().placeAfter(call, WaitReason.READY);
     }
 }

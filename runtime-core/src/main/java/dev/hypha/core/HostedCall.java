@@ -24,13 +24,13 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         this.run = run;
         List<Identity> callers = run.callers();
         if (!callers.isEmpty()) {
-            extras().callers = Callers.of(callers, callers.getLast());
+            extras().actFor(Callers.of(callers, callers.getLast()));
         }
         if (run.attempt() > 1) {
-            extras().attempt = run.attempt();
+            extras().history().resumeAt(run.attempt());
         }
         run.checkpoint()
-                .ifPresent(bytes -> extras().checkpoint = Checkpoint.read(new WireReader(node.values(), bytes)));
+                .ifPresent(bytes -> extras().checkpointed(Checkpoint.read(new WireReader(node.values(), bytes))));
     }
 
     @Override

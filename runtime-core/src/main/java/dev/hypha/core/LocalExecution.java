@@ -65,14 +65,16 @@ final class LocalExecution extends Execution {
 
     @Override
     long deadlineNanos() {
-        return spawned.known().deadlineNanos;
+        return spawned.known().deadlineNanos();
     }
 
     /// Saved arguments are copied only now, so that a queued call holds them once.
     @Override
     @SuppressWarnings("ReferenceEquality") // the very object must stay unchanged for the next attempt
     Object takeArguments() {
-        return arguments == spawned.known().arguments ? unit.isolation().arguments(function(), arguments) : arguments;
+        return arguments == spawned.known().savedArguments()
+                ? unit.isolation().arguments(function(), arguments)
+                : arguments;
     }
 
     /// The arguments as they were when the call was placed here. Another node receives them if the call does
@@ -206,7 +208,7 @@ final class LocalExecution extends Execution {
     @Override
     @Nullable
     Checkpoint kept() {
-        return spawned.known().restored;
+        return spawned.known().restoredCheckpoint();
     }
 
     @Override
@@ -216,7 +218,7 @@ final class LocalExecution extends Execution {
                 spawned.isDetached(),
                 spawned.parent(),
                 new TaskDetails.Checkpoints(
-                        spawned.known().restored != null,
+                        spawned.known().restoredCheckpoint() != null,
                         spawned.known().checkpointBytes().isPresent()));
     }
 
@@ -233,7 +235,7 @@ final class LocalExecution extends Execution {
 
     @Override
     LogEntries logEntries() {
-        return spawned.known().logEntries;
+        return spawned.known().context().logEntries();
     }
 
     SpawnedCall<?> spawned() {

@@ -142,7 +142,7 @@ final class Moves {
     /// idempotency key or affinity, which is worth the wait, or if its placement allows only that node. It also
     /// stays if it may have run there, or is kept apart from others.
     static boolean mayMove(SpawnedCall<?> call) {
-        return call.known().onlyNode == null
+        return !call.known().history().isResent()
                 && !SuspectCalls.isSuspect(call)
                 && call.call().options().idempotencyKey().isEmpty()
                 && !Chooser.isWorthWaiting(call.call().placement().strategy())
@@ -157,8 +157,11 @@ final class Moves {
         if (!rooms.of(call.call().placement().rules().resources()).take()) {
             return false;
         }
-        if (call.known().tried.contains(other.info().id())) { // else it would be placed where it waits, again and again
-            call.extras().movesTo = other.info().id();
+        if (call.known()
+                .search()
+                .refusingNodes()
+                .contains(other.info().id())) { // else it would be placed where it waits, again and again
+            call.extras().search().directTo(other.info().id());
         }
         return true;
     }

@@ -209,7 +209,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     <R> Handle<R> spawn(Call<R> call, TimeLimit scope, @Nullable StartRate rate) {
         SpawnedCall<R> spawned = newCall(call, false);
         if (rate != null) {
-            spawned.extras().rate = rate;
+            spawned.extras().limitBy(rate);
         }
         parts.dispatcher().spawn(spawned, scope);
         return spawned;
@@ -223,7 +223,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @return its handle
     public <R> JoinHandle<R> spawnFor(Identity user, Call<R> call) {
         SpawnedCall<R> spawned = newCall(call, false);
-        spawned.extras().callers = Callers.of(spawned.callers().identities(), user);
+        spawned.extras().actFor(Callers.of(spawned.callers().identities(), user));
         parts.dispatcher().spawn(spawned, TimeLimit.NONE);
         return spawned;
     }

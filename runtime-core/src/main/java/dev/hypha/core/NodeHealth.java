@@ -78,7 +78,7 @@ final class NodeHealth {
         @Nullable FunctionHealth health = of(call.call());
         if (health != null) {
             synchronized (health) {
-                health.succeeded(where, call.sequence(), call.known().failedAt);
+                health.succeeded(where, call.sequence(), call.known().history().failedNodes());
             }
         }
     }

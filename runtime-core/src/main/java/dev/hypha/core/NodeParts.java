@@ -8,6 +8,7 @@ import dev.hypha.codec.ForyCodec;
 import dev.hypha.core.internal.code.Agreements;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
+import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.inspection.CoarseClock;
 import dev.hypha.core.internal.inspection.Listeners;
 import dev.hypha.core.internal.inspection.MeasuredCodec;
@@ -208,11 +209,7 @@ final class NodeParts {
 
     /// The failure of calls that this node does not start because it drains.
     Failure draining() {
-        return draining(id());
-    }
-
-    static Failure draining(NodeId node) {
-        return new Failure.NotStarted("node " + node + " is draining");
+        return OutcomeFrame.draining(id());
     }
 
     /// The failure of calls for which this node has no room.

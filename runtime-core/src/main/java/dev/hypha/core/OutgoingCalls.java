@@ -141,7 +141,7 @@ final class OutgoingCalls {
     /// Places such a call again, unless it has left meanwhile.
     void takeBackHeld(SpawnedCall<?> call) {
         if (heldBack.remove(kindOf(call), call)) {
-            call.attemptFailed(new Failure.NotStarted(FailedAttempt.ROOM_ELSEWHERE), link);
+            call.attemptFailed(FailedAttempt.TAKEN_BACK, link);
         }
     }
 
@@ -186,12 +186,12 @@ final class OutgoingCalls {
                 spawned.attempt(),
                 spawned.priority(),
                 spawned.isDetached(),
-                more.deadlineNanos,
+                more.deadlineNanos(),
                 spawned.callers(),
                 link.knows(Features.TRACE_CONTEXT) ? spawned.trace() : null,
                 link.knows(Features.NAMES) ? call.name().orElse(null) : null,
-                link.knows(Features.LOG_CONTEXT) ? more.logEntries : LogEntries.NONE,
-                more.checkpoint);
+                link.knows(Features.LOG_CONTEXT) ? more.context().logEntries() : LogEntries.NONE,
+                more.checkpoint());
         if (arguments != null) {
             arguments.appendTo(out);
         } else {
@@ -200,8 +200,8 @@ final class OutgoingCalls {
     }
 
     private void refuseTimeLimit(SpawnedCall<?> call) {
-        if (!call.known().failedAt.contains(link.peerId())) {
-            call.extras().failedAt(link.peerId()); // else it would move back here whenever this node has room
+        if (!call.known().history().failedNodes().contains(link.peerId())) {
+            call.extras().history().failedAt(link.peerId()); // else it would move back here whenever this node has room
         }
         call.attemptFailed(
                 new Failure.NotStarted("node " + link.peerId()
@@ -317,10 +317,8 @@ final class OutgoingCalls {
     private void onFailure(IncomingFrame frame, SpawnedCall<?> call) {
         Failure failure = OutcomeFrame.readFailure(frame.flags(), frame.body());
         if (failure instanceof Failure.Rejected && frame.body().remaining() > 0) {
-            call.extras().fitsLater = true;
-        } else if (failure instanceof Failure.NotStarted
-                && !link.isDraining()
-                && failure.equals(NodeParts.draining(link.peerId()))) {
+            call.extras().search().capacityPromised();
+        } else if (!link.isDraining() && OutcomeFrame.saysDraining(failure, link.peerId())) {
             link.onGoAway(0); // the refusal has overtaken that frame
         }
         remove(frame.id(), call);

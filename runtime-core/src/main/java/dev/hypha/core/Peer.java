@@ -4,6 +4,7 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.frames.FactsFrame;
+import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
@@ -47,6 +48,8 @@ final class Peer implements AutoCloseable {
     private volatile Abilities lastAbilities = Abilities.UNKNOWN;
     private volatile String lastError = "not tried yet";
     private volatile boolean closed;
+
+    @GuardedBy("this")
     private @Nullable Thread thread;
     /// Whether the last attempt failed for a reason that remains until someone changes a setting, a certificate
     /// or a program.

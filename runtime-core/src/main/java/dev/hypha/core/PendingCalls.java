@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.caller.SpawnExtras;
+import dev.hypha.core.internal.caller.CallWaits;
+import dev.hypha.core.internal.caller.WaitReason;
 import dev.hypha.core.internal.inspection.CoarseClock;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,10 +14,8 @@ final class PendingCalls {
     /// Adds a call.
     ///
     /// @return false if it has ended, for example because the node is closed
-    boolean add(SpawnedCall<?> call) {
-        SpawnExtras more = call.extras();
-        more.pendingSinceMillis = call.node.clock().millis();
-        more.pending = true;
+    boolean add(SpawnedCall<?> call, WaitReason reason) {
+        call.extras().waits().begin(reason, call.node.clock().millis());
         calls.add(call);
         if (call.node.departure().isClosed()) {
             call.nodeClosed();
@@ -29,9 +28,9 @@ final class PendingCalls {
     }
 
     void remove(SpawnedCall<?> call) {
-        SpawnExtras more = call.known();
-        if (more.pending) {
-            more.pending = false;
+        CallWaits waits = call.known().waits();
+        if (waits.isPending()) {
+            waits.end();
             calls.remove(call);
         }
     }
@@ -48,6 +47,6 @@ final class PendingCalls {
     /// How long a call has been pending.
     static long millisOf(SpawnedCall<?> call) {
         return CoarseClock.between(
-                call.known().pendingSinceMillis, call.node.clock().millis());
+                call.known().waits().sinceMillis(), call.node.clock().millis());
     }
 }

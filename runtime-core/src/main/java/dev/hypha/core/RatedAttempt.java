@@ -35,7 +35,6 @@ record RatedAttempt(SpawnedCall<?> call, int number) implements StartRate.Attemp
 
     @Override
     public void place() {
-        call.known().ratedAttempt = number;
-        call.node.dispatcher().dispatchElsewhere(call);
+        call.node.dispatcher().wake(call);
     }
 }

@@ -17,7 +17,7 @@ final class SpawnArguments {
 
     /// The arguments as they were when the call was spawned, unless they are encoded.
     static Object of(SpawnedCall<?> call) {
-        @Nullable Object saved = call.known().arguments;
+        @Nullable Object saved = call.known().savedArguments();
         return saved == null ? call.call().arguments() : saved;
     }
 
@@ -27,10 +27,12 @@ final class SpawnArguments {
         FunctionDescriptor<?, ?> function = call.call().function();
         if (!function.traits().argumentsImmutable()
                 && call.encoded == null
-                && call.known().arguments == null
+                && call.known().savedArguments() == null
                 && !call.isDone()) {
-            call.extras().arguments =
-                    call.origin().isolation().arguments(function, call.call().arguments());
+            call.extras()
+                    .saveArguments(call.origin()
+                            .isolation()
+                            .arguments(function, call.call().arguments()));
         }
     }
 
@@ -47,7 +49,7 @@ final class SpawnArguments {
             save(call);
         }
         if (hasCallersClasses) {
-            @Nullable Object saved = call.known().arguments;
+            @Nullable Object saved = call.known().savedArguments();
             return saved != null
                     ? saved
                     : unit.isolation().arguments(call.call().function(), of(call));
@@ -68,7 +70,7 @@ final class SpawnArguments {
             return;
         }
         if (before != null) { // this node has other definitions than the last one
-            call.extras().arguments = before.decode(function, call.origin().values());
+            call.extras().saveArguments(before.decode(function, call.origin().values()));
             release(call);
         }
         OutgoingBody body = link.connection().newBody();

@@ -21,7 +21,7 @@ final class SpawnCheckpoints {
     }
 
     private static void store(SpawnedCall<?> call, Checkpoint checkpoint) {
-        call.extras().checkpoint = checkpoint;
+        call.extras().checkpointed(checkpoint);
         call.node.checkpointSink().keep(call.id(), call.call(), checkpoint.asBuffer());
     }
 
@@ -29,7 +29,7 @@ final class SpawnCheckpoints {
     /// sink,
     /// so that a program can resume the call.
     static void forget(SpawnedCall<?> call) {
-        call.extras().checkpoint = null;
+        call.extras().dropCheckpoint();
         if (!call.node.departure().isCutOff() || call.failureNow() == null) {
             call.node.checkpointSink().forget(call.id());
         }

@@ -44,11 +44,11 @@ public record SpawnDetails(
                 Optional.ofNullable(call.target())
                         .map(at -> at instanceof CallerLink link ? link.peerId() : call.node.id()),
                 new Attempts(
-                        more.attempt,
+                        more.history().attempt(),
                         call.call().options().retry().attempts(),
-                        more.moves,
-                        more.lostNodes(),
-                        Optional.ofNullable(more.lastRun).map(Failure::message)),
+                        more.history().moves(),
+                        more.history().lostNodes(),
+                        Optional.ofNullable(more.history().lastRun()).map(Failure::message)),
                 call.parent(),
                 more.checkpointBytes());
     }

@@ -11,6 +11,7 @@ import dev.hypha.core.internal.caller.CallerState.Event;
 import dev.hypha.core.internal.caller.CallerState.Phase;
 import dev.hypha.core.internal.caller.EncodedArguments;
 import dev.hypha.core.internal.caller.Handle;
+import dev.hypha.core.internal.caller.SpawnContext;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
@@ -76,23 +77,20 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
         this.sequence = sequence;
         this.parent = detached ? null : parent; // else a task that detaches its successor would keep all before it
         this.detached = detached;
-        if (parent != null) {
-            inherit(parent);
-        }
-        if (!node.logContextKeys().isEmpty()
-                || (parent != null && !parent.logEntries().isEmpty())) {
-            extras().logEntries =
-                    LogContext.capture(node.logContextKeys(), parent == null ? LogEntries.NONE : parent.logEntries());
-        }
+        inherit(parent);
     }
 
-    private void inherit(Execution from) {
-        Callers callers = from.family().callers(from);
-        if (detached) {
-            extras().callers = callers;
-            extras().detachedFrom = from.id();
-        } else if (from.priority() != 0 && !call().hasPriority()) {
-            extras().inheritedPriority = from.priority();
+    private void inherit(@Nullable Execution from) {
+        LogEntries entries = from == null ? LogEntries.NONE : from.logEntries();
+        if (!node.logContextKeys().isEmpty() || !entries.isEmpty()) {
+            entries = LogContext.capture(node.logContextKeys(), entries);
+        }
+        @Nullable Callers callers = from == null ? null : from.family().callers(from);
+        int priority = from == null || call().hasPriority() ? 0 : from.priority();
+        if (from != null && detached) {
+            extras().spawnedIn(new SpawnContext(callers, from.id(), 0, entries));
+        } else if (priority != 0 || !entries.isEmpty()) {
+            extras().spawnedIn(new SpawnContext(null, null, priority, entries));
         }
     }
 
@@ -129,7 +127,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
             // Made first: without memory for it, nobody else could end the call any more.
             @Nullable
             Failed<R> outcome = failure != null && CallerState.hasEnded(after) && !CallerState.hasEnded(before)
-                    ? new Failed<>(call(), known().outcome(event, before, failure))
+                    ? new Failed<>(call(), known().history().outcome(event, before, failure, timeout()))
                     : null;
             if (STATE.compareAndSet(this, before, after)) {
                 if (outcome != null) {
@@ -218,7 +216,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
     }
 
     void progressed(Progress progress) {
-        extras().progress = progress;
+        extras().progressed(progress);
         tellProgress();
     }
 
@@ -246,7 +244,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
     /// Fails the call because no node accepts the current attempt. If an earlier attempt may have run, the call
     /// ends with the failure of that attempt.
     void failUnplaced(Failure refusal) {
-        fail(known().whenUnplaced(refusal));
+        fail(known().history().whenUnplaced(refusal));
     }
 
     /// Ends the call because this node has failed between two attempts, where nothing else would end it.
@@ -256,7 +254,9 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     /// Ends a call that waits for a node, because its own node has closed.
     void nodeClosed() {
-        apply(Event.CLOSE_NODE, known().whenUnplaced(new Failure.NotStarted("node " + node.id() + " has closed")));
+        apply(
+                Event.CLOSE_NODE,
+                known().history().whenUnplaced(new Failure.NotStarted("node " + node.id() + " has closed")));
     }
 
     void expire() {
@@ -310,7 +310,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
             leaveNode();
             more.leaveDomain();
             more.release();
-            if (more.checkpoint != null) {
+            if (more.checkpoint() != null) {
                 SpawnCheckpoints.forget(this);
             }
         }
@@ -362,7 +362,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     @Override
     public void hold(SpreadCounts.Ticket ticket) {
-        extras().ticket = ticket;
+        extras().enterDomain(ticket);
         if (isDone()) {
             ticket.giveBack(); // it may have ended before the ticket was set
         }
@@ -447,7 +447,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     /// The number of the current attempt, from 1.
     int attempt() {
-        return known().attempt;
+        return known().history().attempt();
     }
 
     boolean isDetached() {
@@ -456,7 +456,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     /// The task that has spawned it.
     Optional<TaskId> parent() {
-        return Optional.ofNullable(parent == null ? known().detachedFrom : parent.id());
+        return Optional.ofNullable(parent == null ? known().context().detachedFrom() : parent.id());
     }
 
     @Nullable
@@ -467,13 +467,13 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
     /// The priority of the call, or that of its parent if it has none of its own.
     int priority() {
         int own = call().options().priority();
-        return own != 0 ? own : known().inheritedPriority;
+        return own != 0 ? own : known().context().priority();
     }
 
     /// The identities on whose behalf the call is made: those of the task that spawns it, even if the call is
     /// detached from that task.
     Callers callers() {
-        @Nullable Callers own = known().callers;
+        @Nullable Callers own = known().context().callers();
         return own != null
                 ? own
                 : parent == null ? Callers.NONE : parent.family().callers(parent);
@@ -481,7 +481,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     @Override
     public Progress progress() {
-        return known().progress;
+        return known().progress();
     }
 
     @Override
@@ -494,12 +494,12 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
     }
 
     Duration timeout() {
-        return known().timeout;
+        return known().timeout();
     }
 
     @Override
     public String toString() {
-        @Nullable Checkpoint checkpoint = known().checkpoint;
+        @Nullable Checkpoint checkpoint = known().checkpoint();
         boolean isQueued = CallerState.phase(state) == Phase.QUEUED;
         String where = isDone() ? "ended" : isQueued ? "queued" : target() == null ? "being placed" : "under way";
         return "task " + id() + " " + call().function().name() + " (" + where

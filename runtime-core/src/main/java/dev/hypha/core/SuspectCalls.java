@@ -4,6 +4,7 @@ import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.scheduling.SuspectGroup;
+import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -21,8 +22,10 @@ final class SuspectCalls {
     private final NodeParts node;
 
     /// By the node that the calls have lost last.
+    @GuardedBy("this")
     private final Map<NodeId, Group> groups = new HashMap<>();
 
+    @GuardedBy("this")
     private final Map<SpawnedCall<?>, Place> places = new HashMap<>();
 
     private static final class Group {
@@ -38,7 +41,7 @@ final class SuspectCalls {
     }
 
     static boolean isSuspect(SpawnedCall<?> call) {
-        return call.known().lostNodes().size() >= RetryDecision.LOST_NODES_MAX - 1;
+        return call.known().history().lostNodes().size() >= RetryDecision.LOST_NODES_MAX - 1;
     }
 
     /// Chooses a node for a suspect call. One that has used half of its time does not wait any longer.
@@ -53,8 +56,8 @@ final class SuspectCalls {
         unplace(call);
         @Nullable Destination chosen = choosing.apply(group.nodes.occupied(now));
         if (chosen == null
-                && more.deadlineNanos != 0
-                && more.deadlineNanos - now < TimeLimit.saturatedNanos(more.timeout) / 2) {
+                && more.deadlineNanos() != 0
+                && more.deadlineNanos() - now < TimeLimit.saturatedNanos(more.timeout()) / 2) {
             chosen = choosing.apply(Set.of());
         }
         if (chosen != null && !call.isDone()) {
@@ -64,8 +67,9 @@ final class SuspectCalls {
         return chosen;
     }
 
+    @GuardedBy("this")
     private Group groupOf(SpawnedCall<?> call) {
-        Group group = groups.computeIfAbsent(call.known().lostNodes().getLast(), _ -> new Group());
+        Group group = groups.computeIfAbsent(call.known().history().lostNodes().getLast(), _ -> new Group());
         group.wasEmpty = false;
         return group;
     }
@@ -87,7 +91,7 @@ final class SuspectCalls {
         if (place != null) {
             place.group.nodes.ended(place.node);
             if (!place.group.waiting.isEmpty()) {
-                node.dispatcher().dispatchElsewhere(place.group.waiting.removeFirst());
+                node.dispatcher().wake(place.group.waiting.removeFirst());
             }
         }
     }
@@ -98,7 +102,7 @@ final class SuspectCalls {
         for (Group each : groups.values()) {
             each.wasEmpty = each.waiting.isEmpty() && each.nodes.isEmpty();
             while (!each.waiting.isEmpty()) {
-                node.dispatcher().dispatchElsewhere(each.waiting.getFirst());
+                node.dispatcher().wake(each.waiting.getFirst());
                 each.waiting.removeFirst();
             }
         }

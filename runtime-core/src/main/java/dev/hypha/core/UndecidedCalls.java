@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.CallerState;
+import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;
@@ -30,9 +31,11 @@ final class UndecidedCalls {
     private static final long REQUEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final NodeParts node;
-    private final Map<CallerLink, Broken> broken = new HashMap<>();
+
+    @GuardedBy("this")
+    private final Map<CallerLink, Broken> brokenLinks = new HashMap<>();
     /// The nodes that have certainly ended. Only the logical nodes of one JVM can know that, and they do not return.
-    private final Set<NodeId> killed = new HashSet<>();
+    private final Set<NodeId> killedNodes = new HashSet<>();
 
     private static final class Broken {
         final long sinceNanos = System.nanoTime();
@@ -63,8 +66,10 @@ final class UndecidedCalls {
         if (node.departure().isClosed()) {
             // One that is only sent may never arrive, and the callee drops one that is taken back.
             CallerState.Phase phase = CallerState.phase(call.state());
-            call.extras().handedOver = phase == CallerState.Phase.STARTED
-                    || (phase == CallerState.Phase.QUEUED && link.knows(Features.ORPHANS));
+            if (phase == CallerState.Phase.STARTED
+                    || (phase == CallerState.Phase.QUEUED && link.knows(Features.ORPHANS))) {
+                call.extras().handOver();
+            }
             return false;
         }
         FunctionDescriptor<?, ?> function = call.call().function();
@@ -75,21 +80,21 @@ final class UndecidedCalls {
                 || FunctionInfo.isInternal(function.name())) {
             return false;
         }
-        broken.computeIfAbsent(link, _ -> new Broken(reason)).calls.add(call);
+        brokenLinks.computeIfAbsent(link, _ -> new Broken(reason)).calls.add(call);
         return true;
     }
 
     synchronized void declaredDead(NodeId callee) {
-        broken.forEach((link, each) -> each.dead |= link.peerId().equals(callee));
+        brokenLinks.forEach((link, each) -> each.dead |= link.peerId().equals(callee));
     }
 
     synchronized void killed(NodeId callee) {
-        killed.add(callee);
+        killedNodes.add(callee);
     }
 
     /// Goes on with the calls whose fate has become clear. Called every tick, and when the node has closed.
     synchronized void look() {
-        broken.entrySet().removeIf(each -> {
+        brokenLinks.entrySet().removeIf(each -> {
             @Nullable Consumer<SpawnedCall<?>> next = next(each.getKey(), each.getValue());
             if (next != null) {
                 Thread.startVirtualThread(() -> each.getValue().calls.forEach(next));
@@ -109,7 +114,7 @@ final class UndecidedCalls {
             return call -> node.dispatcher().attempts().sendAgain(call, link, now);
         }
         boolean restarted = now != null && !now.isClosed();
-        if (killed.contains(callee)
+        if (killedNodes.contains(callee)
                 || (restarted && state.reset && age < RESTART_NANOS)
                 || ((restarted || state.dead || link.isGivenUp()) && isAllowed(link, state))) {
             link.retire(); // a new process of that name has not refused them

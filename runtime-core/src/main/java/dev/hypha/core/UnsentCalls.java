@@ -23,9 +23,9 @@ final class UnsentCalls {
 
     private final NodeParts node;
     private final ScopeInputs inputs = new ScopeInputs();
-    private Map<CallerLink, Map<Long, Long>> reported = Map.of();
+    private Map<CallerLink, Map<Long, Long>> reportedShares = Map.of();
     private volatile Map<Long, Long> ownShare = Map.of();
-    private int ticks;
+    private int ticksSinceReport;
 
     UnsentCalls(NodeParts node) {
         this.node = node;
@@ -49,10 +49,10 @@ final class UnsentCalls {
     }
 
     void tick() {
-        if (++ticks < TICKS_PER_REPORT) {
+        if (++ticksSinceReport < TICKS_PER_REPORT) {
             return;
         }
-        ticks = 0;
+        ticksSinceReport = 0;
         Shares shares = new Shares();
         node.peers()
                 .links()
@@ -62,10 +62,10 @@ final class UnsentCalls {
         countRejected(shares);
 
         shares.byLink.forEach((link, calls) -> link.connection().send(new UnsentFrame(calls)));
-        reported.keySet().stream()
+        reportedShares.keySet().stream()
                 .filter(link -> !shares.byLink.containsKey(link))
                 .forEach(link -> link.connection().send(new UnsentFrame(Map.of())));
-        reported = shares.byLink;
+        reportedShares = shares.byLink;
         ownShare = shares.own;
     }
 
@@ -75,7 +75,7 @@ final class UnsentCalls {
         double scale = Math.max(1, (double) pending.size() / SAMPLE);
         pending.stream()
                 .limit(SAMPLE)
-                .filter(each -> each.known().laterWaits > 0)
+                .filter(each -> each.known().waits().capacityWaits() > 0)
                 .collect(Collectors.groupingBy(each -> each.call().function().id()))
                 .forEach((_, calls) -> shares.spread(calls.getFirst().call(), Math.round(scale * calls.size())));
     }

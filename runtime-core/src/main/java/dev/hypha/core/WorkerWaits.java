@@ -2,12 +2,14 @@ package dev.hypha.core;
 
 import dev.hypha.Call;
 import dev.hypha.Failure;
+import dev.hypha.NodeId;
 import dev.hypha.RetryPolicy;
-import dev.hypha.core.internal.caller.SpawnExtras;
+import dev.hypha.core.internal.caller.WaitReason;
+import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
@@ -20,26 +22,30 @@ final class WorkerWaits {
     /// The timer of a wait keeps its call in memory, even after the call has ended.
     private static final long PIECE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
-    private final NodeParts node;
-    private TimeLimit silence = TimeLimit.NONE;
+    private final NodeId node;
+    private final Duration placementTimeout;
 
-    WorkerWaits(NodeParts node) {
+    @GuardedBy("this")
+    private TimeLimit warningPause = TimeLimit.NONE;
+
+    WorkerWaits(NodeId node, Duration placementTimeout) {
         this.node = node;
+        this.placementTimeout = placementTimeout;
     }
 
     /// How much longer a call may wait; zero or less if it may not. A policy that is shorter than
     /// `placement-timeout` is not meant for an outage. Libraries, and callers that name a node, look for other
     /// nodes themselves.
-    long nanosLeft(SpawnedCall<?> spawned, Failure why) {
+    private long nanosLeft(SpawnedCall<?> spawned, Failure why) {
         Call<?> call = spawned.call();
         long pauses = pausesAfter(
-                spawned.attempt() - spawned.known().moves, call.options().retry());
-        boolean waits = pauses > TimeLimit.saturatedNanos(node.options().placementTimeout())
+                spawned.known().history().countedAttempts(), call.options().retry());
+        boolean waits = pauses > TimeLimit.saturatedNanos(placementTimeout)
                 && call.placement().rules().node().isEmpty()
                 && !call.placement().rejecting()
                 && !FunctionInfo.isInternal(call.function().name())
                 && call.retries().whyNotAgain(why).isEmpty();
-        return waits ? pauses - spawned.known().waitedForWorkersNanos : 0;
+        return waits ? pauses - spawned.known().waits().workerWaitNanos() : 0;
     }
 
     /// The nanoseconds of all pauses that follow an attempt, at most `Long.MAX_VALUE`.
@@ -55,33 +61,30 @@ final class WorkerWaits {
         return (long) (sum + left * Math.min(pause, longest));
     }
 
-    /// Places a pending call again when the nodes have changed since a view, or after some time.
-    void await(SpawnedCall<?> call, Failure why, long view, long nanosLeft) {
+    /// Returns the wait of a call that no node of a view may run, or nothing if its policy has no time for that.
+    Optional<WaitReason> reasonToWait(SpawnedCall<?> call, Failure why, long view) {
+        long nanosLeft = nanosLeft(call, why);
+        if (nanosLeft <= 0) {
+            return Optional.empty();
+        }
         if (isWarningDue()) {
             LOG.warn(
                     "HYP-PLACE-005 calls of {} wait on node {} for a worker, for up to {} s more by their retry policy:"
                             + " {}. Start a worker that may run them",
                     call.call().function().name(),
-                    node.id(),
+                    node,
                     Math.ceilDiv(nanosLeft, 1_000_000_000L),
                     why.message());
         }
-        SpawnExtras more = call.extras();
-        more.tried = Set.of();
-        more.lacksWorker = why;
-        long since = System.nanoTime();
-        Runnable again = () -> {
-            more.lacksWorker = null;
-            more.waitedForWorkersNanos += System.nanoTime() - since;
-            node.dispatcher().dispatchElsewhere(call);
-        };
-        node.peers().destinations().whenChangedSince(view, again, Math.min(nanosLeft, PIECE_NANOS_MAX));
+        call.extras().search().nextRound();
+        return Optional.of(
+                new WaitReason.NewWorker(why, view, System.nanoTime(), Math.min(nanosLeft, PIECE_NANOS_MAX)));
     }
 
     private synchronized boolean isWarningDue() {
-        boolean due = silence.isNone() || silence.isOver();
+        boolean due = warningPause.isNone() || warningPause.isOver();
         if (due) {
-            silence = TimeLimit.of(WARNING_PERIOD);
+            warningPause = TimeLimit.of(WARNING_PERIOD);
         }
         return due;
     }

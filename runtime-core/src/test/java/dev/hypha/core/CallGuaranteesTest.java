@@ -148,8 +148,9 @@ class CallGuaranteesTest {
                 .toList();
 
         List<JoinHandle<Integer>> first = calls.stream().map(client::spawn).toList();
-        Await.until(() ->
-                first.stream().allMatch(each -> each.isDone() || ((SpawnedCall<?>) each).known().laterWaits > 0));
+        Await.until(() -> first.stream()
+                .allMatch(each ->
+                        each.isDone() || ((SpawnedCall<?>) each).known().waits().capacityWaits() > 0));
         gate.countDown();
 
         assertEquals(joinAll(first), joinAll(calls.stream().map(client::spawn).toList()));

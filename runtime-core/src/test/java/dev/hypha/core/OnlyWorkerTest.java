@@ -12,6 +12,7 @@ import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.transport.FrameType;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,8 @@ class OnlyWorkerTest extends ChannelProtocolFixture {
     void anEarlierWaitForNodesDoesNotCount() throws InterruptedException {
         SpawnedCall<String> call = spawn();
         queue(call);
-        call.extras().placingUntilNanos = System.nanoTime();
+        call.extras().search().wasAccepted();
+        call.extras().search().startOrContinueWait(Duration.ofNanos(1), Duration.ZERO);
         network.cut();
         assertRuns(call);
     }

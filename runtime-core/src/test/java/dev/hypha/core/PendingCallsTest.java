@@ -33,7 +33,7 @@ class PendingCallsTest extends ChannelProtocolFixture {
     private void loseAttempt(SpawnedCall<?> call) {
         Await.until(() -> !peer.frames.isEmpty());
         network.cut();
-        Await.until(() -> call.known().pending);
+        Await.until(() -> call.known().waits().isPending());
     }
 
     @Test

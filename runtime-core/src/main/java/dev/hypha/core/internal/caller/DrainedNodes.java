@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.code.Abilities;
+import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.placement.Placer;
 import java.time.Duration;
@@ -18,8 +19,10 @@ public final class DrainedNodes {
     public record Worker(NodeInfo info, Abilities abilities) {}
 
     /// The nodes as they would be after their return.
+    @GuardedBy("this")
     private final Map<NodeId, Worker> nodes = new HashMap<>();
 
+    @GuardedBy("this")
     private final Map<NodeId, Long> leftNanos = new HashMap<>();
 
     /// Learns from the present nodes.
@@ -60,6 +63,7 @@ public final class DrainedNodes {
                                 || each.abilities.lacking(call.function().id()) == null));
     }
 
+    @GuardedBy("this")
     private boolean isRecent(NodeId node, Duration within) {
         @Nullable Long left = leftNanos.get(node);
         return left == null || System.nanoTime() - left < TimeLimit.saturatedNanos(within);

@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.caller;
 
+import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.spi.internal.NodeThread;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.FrameWriter;
@@ -23,9 +24,14 @@ public final class HeldBack {
 
     private final ManagedConnection connection;
     private final long bytesMax;
+
+    @GuardedBy("this")
     private final Map<Long, Line> lines = new LinkedHashMap<>();
+
     private volatile boolean holding;
-    private long bytes;
+
+    @GuardedBy("this")
+    private long heldBytes;
 
     /// The call that has just left its line. Used by the thread that has the right to write.
     private @Nullable OutgoingFrame passing;
@@ -108,7 +114,7 @@ public final class HeldBack {
         }
         long size = (long) CALL_BYTES + call.queuedBytes();
         line.calls.put(call, size);
-        bytes += size;
+        heldBytes += size;
         return true;
     }
 
@@ -152,8 +158,8 @@ public final class HeldBack {
         @Nullable Line line = lines.get(kind);
         @Nullable Long size = line == null ? null : line.calls.remove(call);
         if (size != null) {
-            bytes -= size;
-            if (bytes <= bytesMax / 2) {
+            heldBytes -= size;
+            if (heldBytes <= bytesMax / 2) {
                 notifyAll();
             }
         }
@@ -163,8 +169,8 @@ public final class HeldBack {
     /// Waits while a kind has calls here, and too much is unwritten. An interrupt ends the wait, and stays set.
     public synchronized void awaitRoom(long kind) {
         try {
-            while (bytes + connection.flow().queued() > bytesMax
-                    && bytes > 0
+            while (heldBytes + connection.flow().queued() > bytesMax
+                    && heldBytes > 0
                     && lines.containsKey(kind)
                     && !NodeThread.isCurrent()) {
                 wait();

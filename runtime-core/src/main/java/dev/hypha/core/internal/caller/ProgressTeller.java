@@ -3,6 +3,7 @@ package dev.hypha.core.internal.caller;
 import dev.hypha.JoinHandle;
 import dev.hypha.Progress;
 import dev.hypha.core.internal.inspection.Listeners;
+import dev.hypha.core.internal.support.GuardedBy;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -14,9 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class ProgressTeller<R> {
     private final BiConsumer<? super JoinHandle<R>, ? super Progress> listener;
     /// The calls with new progress. It is read just before the listener is called, so it is the latest.
+    @GuardedBy("this")
     private final Set<Handle<R>> news = new LinkedHashSet<>();
 
-    private @Nullable Thread calling;
+    @GuardedBy("this")
+    private @Nullable Thread listenerThread;
+
+    @GuardedBy("this")
     private boolean closed;
 
     ProgressTeller(BiConsumer<? super JoinHandle<R>, ? super Progress> listener) {
@@ -25,8 +30,8 @@ final class ProgressTeller<R> {
 
     /// Records that a call has new progress.
     synchronized void reported(Handle<R> call) {
-        if (!closed && news.add(call) && calling == null) {
-            calling = Thread.ofVirtual().name("hypha-progress").start(this::tell);
+        if (!closed && news.add(call) && listenerThread == null) {
+            listenerThread = Thread.ofVirtual().name("hypha-progress").start(this::tell);
         }
     }
 
@@ -48,7 +53,7 @@ final class ProgressTeller<R> {
     private synchronized @Nullable Handle<R> next() {
         Iterator<Handle<R>> waiting = news.iterator();
         if (!waiting.hasNext()) {
-            calling = null;
+            listenerThread = null;
             notifyAll();
             return null;
         }
@@ -63,7 +68,7 @@ final class ProgressTeller<R> {
         closed = true;
         news.clear();
         boolean interrupted = false;
-        while (calling != null && !Thread.currentThread().equals(calling)) {
+        while (listenerThread != null && !Thread.currentThread().equals(listenerThread)) {
             try {
                 wait();
             } catch (InterruptedException e) {

@@ -6,6 +6,7 @@ import dev.hypha.JoinScope.Counts;
 import dev.hypha.Outcome;
 import dev.hypha.Progress;
 import dev.hypha.core.internal.callee.RunningCall;
+import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.NodeThread;
 import dev.hypha.spi.internal.OnceLog;
@@ -46,13 +47,27 @@ final class ScopeCalls<R> {
     /// When the last of them counts as abandoned, if its node reports nothing.
     private TimeLimit abandonment = TimeLimit.NONE;
 
+    @GuardedBy("this")
     private final Set<Member<?>> running = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private TimeLimit step = TimeLimit.of(ScopeWindow.STEP);
+
+    @GuardedBy("this")
     private int unread;
+
+    @GuardedBy("this")
     private long spawned;
+
+    @GuardedBy("this")
     private long succeeded;
+
+    @GuardedBy("this")
     private long failed;
+
+    @GuardedBy("this")
     private boolean cancelled;
+
     private volatile @Nullable ProgressTeller<R> teller;
 
     ScopeCalls(ScopeWindow window, Duration cancelGrace) {

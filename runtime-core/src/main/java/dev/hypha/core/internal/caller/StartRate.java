@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.caller;
 
+import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -40,13 +41,21 @@ public final class StartRate {
 
     private final int starts;
     private final long periodNanos;
+
+    @GuardedBy("this")
     private final Queue<Attempt> waiting = new ArrayDeque<>();
-    private final List<Permit> open = new ArrayList<>();
+
+    @GuardedBy("this")
+    private final List<Permit> openPermits = new ArrayList<>();
 
     /// The starts of the attempts that are over, and whose permits have not returned.
-    private final Queue<Long> ended = new PriorityQueue<>((first, second) -> Long.signum(first - second));
+    @GuardedBy("this")
+    private final Queue<Long> endTimesNanos = new PriorityQueue<>((first, second) -> Long.signum(first - second));
 
-    private long nextNanos;
+    @GuardedBy("this")
+    private long nextStartNanos;
+
+    @GuardedBy("this")
     private boolean turning;
 
     public StartRate(int starts, Duration period, long now) {
@@ -56,7 +65,7 @@ public final class StartRate {
         }
         this.starts = starts;
         this.periodNanos = TimeLimit.saturatedNanos(period);
-        this.nextNanos = now;
+        this.nextStartNanos = now;
     }
 
     /// The time from one [#turn] to the next.
@@ -78,32 +87,32 @@ public final class StartRate {
     ///
     /// @return whether another turn must follow
     public synchronized boolean turn(long now) {
-        open.removeIf(each -> leavesOpen(each, now));
-        while (!ended.isEmpty() && now - ended.element() >= periodNanos) {
-            ended.remove();
+        openPermits.removeIf(each -> leavesOpen(each, now));
+        while (!endTimesNanos.isEmpty() && now - endTimesNanos.element() >= periodNanos) {
+            endTimesNanos.remove();
         }
-        if (now - nextNanos > 2 * turnNanos()) {
-            nextNanos = now - 2 * turnNanos(); // a late turn catches up, but idle time is not saved for a burst
+        if (now - nextStartNanos > 2 * turnNanos()) {
+            nextStartNanos = now - 2 * turnNanos(); // a late turn catches up, but idle time is not saved for a burst
         }
         while (!waiting.isEmpty()) {
             Attempt first = waiting.element();
             if (!first.isOver()) {
-                if (now - nextNanos < 0 || open.size() + ended.size() >= starts) {
+                if (now - nextStartNanos < 0 || openPermits.size() + endTimesNanos.size() >= starts) {
                     break;
                 }
-                open.add(new Permit(first, now + turnNanos()));
-                nextNanos += periodNanos / starts;
+                openPermits.add(new Permit(first, now + turnNanos()));
+                nextStartNanos += periodNanos / starts;
                 first.place();
             }
             waiting.remove();
         }
-        turning = !waiting.isEmpty() || !open.isEmpty();
+        turning = !waiting.isEmpty() || !openPermits.isEmpty();
         return turning;
     }
 
     private boolean leavesOpen(Permit permit, long now) {
         if (permit.attempt.isOver()) {
-            ended.add(permit.startNanos);
+            endTimesNanos.add(permit.startNanos);
             return true;
         }
         if (permit.attempt.waitsToStart()) {

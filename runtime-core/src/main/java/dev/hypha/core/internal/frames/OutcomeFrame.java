@@ -329,4 +329,15 @@ public final class OutcomeFrame {
     private static String cut(String text) {
         return text.length() <= TEXT_LENGTH_MAX ? text : text.substring(0, TEXT_LENGTH_MAX) + "... (cut)";
     }
+
+    /// The failure of calls that a node does not start because it drains. Its message is a part of the protocol.
+    public static Failure draining(NodeId node) {
+        return new Failure.NotStarted("node " + node + " is draining");
+    }
+
+    /// Whether a failure that was read says that its sender drains. The frame of the released nodes has no field
+    /// for that, so only the message tells.
+    public static boolean saysDraining(Failure read, NodeId sender) {
+        return read instanceof Failure.NotStarted && read.equals(draining(sender));
+    }
 }
