@@ -101,6 +101,17 @@ abstract class CancellationSuite extends ContractSuite {
 
     @Test
     void grandchildrenAreCancelledFirst() throws InterruptedException {
+        ClusterFixture cluster = cluster(FixtureSpec.of(3).cancelGrace(Duration.ofSeconds(20)));
+        Probe probe = Probe.create();
+        JoinHandle<Void> handle = spawn(cluster, ContractFunctionsCalls.uninterruptibleParent(probe.name(), 2));
+        probe.await("started 0", 1);
+        handle.cancel();
+        assertEquals(new Failure.Cancelled(true, false), failure(handle));
+        assertEquals(List.of("started 0", "cancelled 0", "cancelled 1", "cancelled 2"), probe.marks());
+    }
+
+    @Test
+    void allDescendantsAreCancelled() throws InterruptedException {
         ClusterFixture cluster = cluster(FixtureSpec.of(3));
         Probe probe = Probe.create();
         JoinHandle<Void> handle = spawn(cluster, ContractFunctionsCalls.parent(probe.name(), 2));

@@ -109,6 +109,18 @@ abstract class CheckpointsSuite extends ContractSuite {
     }
 
     @Test
+    void aDrainUsesUpNoRetry() throws InterruptedException {
+        ClusterFixture cluster = severalWorkers(FixtureSpec.of(2));
+        Probe probe = Probe.create();
+        JoinHandle<Void> handle = spawn(
+                cluster, ContractFunctionsCalls.failsAfterMoving(probe.name()).retrying(RetryPolicy.upTo(2)));
+        probe.await("half", 1);
+        cluster.drain(nodeOf(cluster, probe));
+        Failure.Threw last = assertInstanceOf(Failure.Threw.class, failure(handle));
+        assertEquals("attempt 3", last.thrown().message());
+    }
+
+    @Test
     void aTaskThatMovesIsElsewhere() throws InterruptedException {
         ClusterFixture cluster = severalWorkers(FixtureSpec.of(2));
         Probe probe = Probe.create();

@@ -320,6 +320,13 @@ final class ContractFunctions {
         throw new IllegalStateException("after the third");
     }
 
+    /// Waits at a checkpoint in its first attempt, and throws in all others.
+    @DistributedFunction(idempotent = true, checkpoint = Steps.class)
+    static void failsAfterMoving(String probe) throws InterruptedException {
+        var _ = inTwoHalves(probe, 2);
+        throw new IllegalStateException("attempt " + TaskContext.current().attempt());
+    }
+
     @DistributedFunction(idempotent = true, checkpoint = byte[].class)
     static void keeps(int bytes) {
         TaskContext.current().checkpoint(new byte[bytes]);
@@ -352,6 +359,20 @@ final class ContractFunctions {
         } finally {
             Probe.named(probe)
                     .mark(TaskContext.current().cancellation().isRequested() ? "cancelled " + depth : "ended " + depth);
+        }
+    }
+
+    /// Like [#parent], but only the end of its child ends its wait.
+    @DistributedFunction
+    static void uninterruptibleParent(String probe, int depth) {
+        TaskContext task = TaskContext.current();
+        var child = depth == 1
+                ? ContractFunctionsCalls.parent(probe, 0)
+                : ContractFunctionsCalls.uninterruptibleParent(probe, depth - 1);
+        try {
+            task.runtime().spawn(child).asStage().toCompletableFuture().join();
+        } finally {
+            Probe.named(probe).mark((task.cancellation().isRequested() ? "cancelled " : "ended ") + depth);
         }
     }
 
