@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// The workers `a`, `b`, ... and the client of one seed.
 final class Cluster {
@@ -38,7 +39,7 @@ final class Cluster {
     void startAll() throws InterruptedException {
         Machine.heapBytes(shape.heapBytes());
         if (shape.mayRefuse()) {
-            journal.troubles.add(Trouble.FULL_NODE);
+            workers.forEach(each -> journal.incidents.add(each, Trouble.FULL_NODE));
         }
         workers.forEach(this::start);
         start(CLIENT);
@@ -64,8 +65,8 @@ final class Cluster {
     private void noteVerdict(ClusterEvent event) {
         if (event instanceof ClusterEvent.StateChanged(var _, var node, var _)) {
             switch (node.state()) {
-                case SUSPECT -> journal.troubles.add(Trouble.CHANGED_WORKERS);
-                case DEAD -> journal.troubles.add(Trouble.BROKEN_CONNECTION);
+                case SUSPECT -> journal.incidents.add(node.id().name(), Trouble.CHANGED_WORKERS);
+                case DEAD -> journal.incidents.add(node.id().name(), Trouble.BROKEN_CONNECTION);
                 default -> {}
             }
         }
@@ -78,6 +79,24 @@ final class Cluster {
 
     List<NodeProcess> workersUp() {
         return up().stream().filter(each -> !each.name.equals(CLIENT)).toList();
+    }
+
+    /// Whether there are workers, all nodes agree on them, and no connection is half open.
+    boolean isWhole() {
+        Set<NodeId> alive = workersUp().stream().map(each -> each.node.id()).collect(Collectors.toSet());
+        return !alive.isEmpty()
+                && up().stream()
+                        .allMatch(each -> activeWorkers(each).equals(alive)
+                                && each.transport.links().stream()
+                                        .allMatch(link ->
+                                                link.isOpen() && link.peer().isOpen()));
+    }
+
+    private static Set<NodeId> activeWorkers(NodeProcess seenBy) {
+        return seenBy.node.nodes().stream()
+                .filter(each -> each.runsCalls() && each.state() == NodeInfo.State.ACTIVE)
+                .map(NodeInfo::id)
+                .collect(Collectors.toSet());
     }
 
     /// Does what membership would do on all other nodes, unless they have the real one.

@@ -49,6 +49,9 @@ final class Faults {
         if (mix.used().contains(Feature.LARGE_RESULTS)) { // only both together fill a connection's queue
             choices.addAll(Collections.nCopies(choices.size(), Fault.HOLD));
         }
+        if (mix.stressed().containsAll(List.of(Feature.RETRIES, Feature.CHECKPOINTS))) { // a drain moves only these
+            choices.addAll(Collections.nCopies(choices.size(), Fault.DRAIN));
+        }
         this.cluster = cluster;
         this.journal = journal;
         this.random = random;
@@ -83,7 +86,7 @@ final class Faults {
             case KILL -> kill(victim);
             case DRAIN -> leave(victim, Cluster.PATIENCE);
             case CUT_OFF -> {
-                journal.troubles.add(Trouble.CUT_OFF);
+                journal.incidents.add(victim.name, Trouble.CUT_OFF);
                 leave(victim, Mix.moment(random));
             }
             case TAINT ->
@@ -98,15 +101,15 @@ final class Faults {
     }
 
     private void breakLinks(NodeProcess victim, Consumer<SimulatedLink> how) {
-        journal.troubles.add(Trouble.BROKEN_CONNECTION);
+        journal.incidents.add(victim.name, Trouble.BROKEN_CONNECTION);
         victim.transport.links().forEach(how);
     }
 
     private void hold(String node) {
-        boolean isLong = !journal.troubles.contains(Trouble.SILENCE) && random.nextBoolean();
+        boolean isLong = !journal.incidents.has(Trouble.SILENCE) && random.nextBoolean();
         Duration time = isLong ? LONG_HOLD : Mix.moment(random);
         if (isLong) {
-            journal.troubles.add(Trouble.SILENCE);
+            journal.incidents.add(node, Trouble.SILENCE);
         }
         int directions = random.nextInt(3);
         if (directions != 0) {
@@ -121,16 +124,16 @@ final class Faults {
     }
 
     private void suspect(NodeId node) {
-        journal.troubles.add(Trouble.CHANGED_WORKERS);
+        journal.incidents.add(node.name(), Trouble.CHANGED_WORKERS);
         cluster.tellOthers(node, peers -> peers.suspect(node));
     }
 
     /// Gives a wrong verdict on a node whose connections are in use. Real membership needs silence for that.
     private void declareDead(NodeId node) throws InterruptedException {
-        journal.troubles.addAll(List.of(Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS));
+        journal.incidents.add(node.name(), Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS);
         if (cluster.shape.realMembership()) {
             Duration silence = Duration.ofMillis(random.nextInt(1_200, 2_800));
-            journal.troubles.add(Trouble.SILENCE);
+            journal.incidents.add(node.name(), Trouble.SILENCE);
             cluster.network.holdOutbound(node.name(), silence);
             Thread.sleep(silence);
         }
@@ -154,7 +157,8 @@ final class Faults {
         if (one.equals(other) || cluster.shape.realMembership()) {
             return;
         }
-        journal.troubles.addAll(List.of(Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS));
+        journal.incidents.add(one.name, Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS);
+        journal.incidents.add(other.name, Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS);
         one.act(node -> node.peers().dead(other.node.id(), "it did not answer in time"));
         other.act(node -> node.peers().dead(one.node.id(), "it did not answer in time"));
         pause();
@@ -163,11 +167,12 @@ final class Faults {
     }
 
     private void kill(NodeProcess victim) throws InterruptedException {
+        long start = System.nanoTime();
         NodeId id = victim.node.id();
-        journal.troubles.addAll(List.of(Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS));
+        journal.incidents.add(victim.name, Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS);
         journal.killed.add(victim.name);
         victim.kill(random.nextInt(4) == 0);
-        boolean isBack = restartMostly(victim);
+        boolean isBack = restartMostly(victim, start);
         pause();
         cluster.tellOthers(
                 id,
@@ -177,26 +182,26 @@ final class Faults {
     }
 
     private void leave(NodeProcess victim, Duration timeout) throws InterruptedException {
-        journal.troubles.add(Trouble.CHANGED_WORKERS);
+        journal.incidents.add(victim.name, Trouble.CHANGED_WORKERS, Trouble.CLOSED_CALLER);
         long start = System.nanoTime();
         var _ = victim.leave(timeout);
         // The pauses between attempts to connect grow, so a node is missed for up to twice as long as it is away.
         if (cluster.workersUp().isEmpty()
                 && System.nanoTime() - start
                         > NodeOptions.DEFAULT.placementTimeout().toNanos() / 2) {
-            journal.troubles.add(Trouble.NO_WORKER);
+            journal.incidents.addSince(start, victim.name, Trouble.NO_WORKER);
         }
-        var _ = restartMostly(victim);
+        var _ = restartMostly(victim, start);
     }
 
-    private boolean restartMostly(NodeProcess gone) throws InterruptedException {
+    private boolean restartMostly(NodeProcess gone, long sinceNanos) throws InterruptedException {
         Thread.sleep(1); // the time of its start tells a process from its predecessor
         pause();
         boolean wasLast = cluster.workersUp().isEmpty();
         if (gone.name.equals(Cluster.CLIENT) || random.nextInt(wasLast ? 12 : 3) == 0) {
             scheduler.trace().add(() -> gone.name + " stays away");
             if (wasLast) {
-                journal.troubles.add(Trouble.NO_WORKER);
+                journal.incidents.addSince(sinceNanos, gone.name, Trouble.NO_WORKER);
             }
             return false;
         }
@@ -205,7 +210,7 @@ final class Faults {
     }
 
     private void ban(Trouble kind, NodeProcess victim, Consumer<Node> raise, Consumer<Node> lift) {
-        journal.troubles.add(kind);
+        journal.incidents.add(victim.name, kind);
         victim.act(raise);
         long from = System.nanoTime();
         pause();

@@ -3,20 +3,21 @@ package dev.hypha.simulation.scenario;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.standins.Log;
 import dev.hypha.testkit.internal.mix.CallEvent;
+import dev.hypha.testkit.internal.mix.CallHistory;
 import dev.hypha.testkit.internal.mix.Circumstances;
 import dev.hypha.testkit.internal.mix.Circumstances.Trouble;
 import dev.hypha.testkit.internal.mix.MixHost;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Keeps the events of the mix, and what was done to the cluster meanwhile.
 final class Journal implements MixHost {
     final List<CallEvent> events = new ArrayList<>();
-    final Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
+    final Incidents incidents = new Incidents();
     final Set<String> killed = new HashSet<>();
     final List<Ban> bans = new ArrayList<>();
 
@@ -55,7 +56,7 @@ final class Journal implements MixHost {
         return running == 0;
     }
 
-    Circumstances circumstances() {
-        return new Circumstances(troubles, killed, Log.warnings());
+    Circumstances around(CallHistory call, Map<String, CallHistory> calls) {
+        return new Circumstances(incidents.touching(call, calls.values()), killed, Log.warnings());
     }
 }

@@ -43,7 +43,7 @@ final class NodeProcess {
 
     NodeProcess(String name, boolean works, Shape shape, SimulatedNetwork network) {
         RandomGenerator random = Scheduler.current().random();
-        NodeId id = new NodeId(name.replace("'", ""));
+        NodeId id = new NodeId(nodeName(name));
         Map<String, Long> resources =
                 works ? Map.of(Mix.RESOURCE, 1L, NeedResources.PROCESSORS, random.nextInt(4) == 0 ? 2L : 1L) : Map.of();
         this.name = name;
@@ -61,6 +61,10 @@ final class NodeProcess {
                 Observation.NONE,
                 shape.nodeOptions(slots)));
         Scheduler.current().trace().add(() -> "starts with " + slots + " slots and " + resources);
+    }
+
+    static String nodeName(String process) {
+        return process.replace("'", "");
     }
 
     /// Runs something as a thread of a process.

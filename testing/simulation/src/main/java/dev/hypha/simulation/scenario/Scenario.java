@@ -6,6 +6,7 @@ import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.Trace;
 import dev.hypha.simulation.standins.Buffers;
 import dev.hypha.testkit.internal.mix.CallEvent;
+import dev.hypha.testkit.internal.mix.CallHistory;
 import dev.hypha.testkit.internal.mix.Checker;
 import dev.hypha.testkit.internal.mix.Circumstances;
 import dev.hypha.testkit.internal.mix.Feature;
@@ -17,6 +18,7 @@ import dev.hypha.testkit.internal.mix.Plan;
 import dev.hypha.testkit.internal.mix.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
@@ -25,6 +27,7 @@ import java.util.random.RandomGenerator;
 public final class Scenario implements Callable<Integer> {
     private static final int CALLS_PER_CALLER_MAX = 11;
     private static final int FAULTS_MAX = 3;
+    private static final int CALLS_AFTER_RECOVERY = 3;
 
     private final Scheduler scheduler = Scheduler.current();
     private final Trace trace = scheduler.trace();
@@ -61,23 +64,28 @@ public final class Scenario implements Callable<Integer> {
         }
 
         scheduler.stalls().enable(true);
-        List<Thread> callers = List.of(
-                startCaller(cluster.up().getFirst()), startCaller(cluster.up().getLast()));
+        List<Thread> callers = new ArrayList<>(List.of(
+                startCaller(cluster.up().getFirst()), startCaller(cluster.up().getLast())));
         Faults faults = new Faults(cluster, journal, mix, random.split());
-        // Any fault excuses a wait, so long functions are of most use without one.
+        // A fault on any node excuses a wait, so long functions are of most use without one.
         boolean isCalm = random.nextInt(5) < (mix.used().contains(Feature.LONG) ? 3 : 1);
         for (int left = isCalm ? 0 : 1 + random.nextInt(FAULTS_MAX); left > 0; left--) {
             faults.injectOne();
         }
         awaitRest(callers);
+        if (!isCalm && cluster.isWhole()) {
+            callers.add(callAfterRecovery());
+            awaitRest(callers);
+        }
 
         held().forEach(trace::violated);
         callers.stream()
                 .filter(Thread::isAlive)
                 .forEach(each ->
                         trace.violated(Invariant.NO_WAITING, "a caller hangs", Trace.frames(each.getStackTrace())));
-        Checker.check(mix, journal.events, journal.circumstances()).forEach(trace::violated);
-        new TimeChecker(mix, journal, cluster.workersUp()).check();
+        Map<String, CallHistory> histories = CallHistory.of(mix, journal.events);
+        Checker.check(histories, call -> journal.around(call, histories)).forEach(trace::violated);
+        new TimeChecker(histories, journal, cluster.workersUp()).check();
         checkBuffers();
         return (int) journal.events.stream()
                 .filter(each -> each.kind() == CallEvent.Kind.SPAWNED)
@@ -97,6 +105,21 @@ public final class Scenario implements Callable<Integer> {
             }
         });
         teacher.join();
+    }
+
+    /// No fault excuses these calls, so they show the damage that one has left behind.
+    private Thread callAfterRecovery() {
+        for (NodeProcess each : cluster.workersUp()) { // ends all suspicions
+            cluster.tellOthers(each.node.id(), peers -> peers.alive(each.node.id()));
+        }
+        trace.add(() -> "the cluster has recovered");
+        journal.incidents.recoveredAt(System.nanoTime());
+        NodeProcess process = cluster.up().get(random.nextInt(cluster.up().size()));
+        return start(process, () -> {
+            for (int i = 0; i < CALLS_AFTER_RECOVERY; i++) {
+                var _ = new MixCaller(process.node).spawn(mix.plan(Integer.toString(++calls)));
+            }
+        });
     }
 
     private Thread startCaller(NodeProcess process) {
@@ -129,10 +152,10 @@ public final class Scenario implements Callable<Integer> {
             var _ = caller.spawn(mix.plan(Integer.toString(++calls)));
         }
         if (process.name.equals(Cluster.CLIENT) && process.isUp() && own.nextInt(4) == 0) {
-            journal.troubles.add(Circumstances.Trouble.CLOSED_CALLER);
+            journal.incidents.add(process.name, Circumstances.Trouble.CLOSED_CALLER);
             boolean cutsOff = own.nextBoolean();
             if (cutsOff) { // so it closes while calls are between two attempts
-                journal.troubles.add(Circumstances.Trouble.CUT_OFF);
+                journal.incidents.add(process.name, Circumstances.Trouble.CUT_OFF);
                 journal.awaitChance(Mix.moment(own));
             }
             if (process.isUp()) {

@@ -30,9 +30,9 @@ final class TimeChecker {
 
     private record Run(CallHistory call, String process, long from, long to) {}
 
-    TimeChecker(Mix mix, Journal journal, List<NodeProcess> workers) {
+    TimeChecker(Map<String, CallHistory> calls, Journal journal, List<NodeProcess> workers) {
         this.journal = journal;
-        this.calls = CallHistory.of(mix, journal.events);
+        this.calls = calls;
         this.workers = workers;
         for (CallHistory call : calls.values()) {
             for (CallEvent start : call.all(Kind.STARTED)) {
@@ -48,15 +48,14 @@ final class TimeChecker {
     void check() {
         runs.forEach(this::checkBans);
         runs.forEach(this::checkTimeLimit);
-        boolean reachable = !journal.circumstances().any(Trouble.SILENCE, Trouble.BROKEN_CONNECTION, Trouble.CUT_OFF);
         for (CallHistory call : calls.values()) {
             checkDeadline(call);
-            if (reachable) {
+            if (!journal.around(call, calls).any(Trouble.SILENCE, Trouble.BROKEN_CONNECTION, Trouble.CUT_OFF)) {
+                checkAbandoning(call);
                 checkCancellation(call);
                 checkInterrupt(call);
             }
-            if (reachable
-                    && Set.of(Trouble.CLOSED_CALLER).containsAll(journal.troubles)
+            if (Set.of(Trouble.CLOSED_CALLER).containsAll(journal.incidents.during(call))
                     && !call.plan().has(Feature.KEYS)) {
                 checkWait(call);
             }
@@ -99,6 +98,16 @@ final class TimeChecker {
             if (nanosToOutcome(call, cancel) > limit) {
                 trace.violated(call.violates(Invariant.STOPPING, "no outcome long after cancel"));
             }
+        }
+    }
+
+    /// Even a parent that ignores its interrupt ends in time, because its children are cancelled.
+    private void checkAbandoning(CallHistory call) {
+        if (call.all(Kind.FAILED).stream().anyMatch(each -> each.detail().startsWith("Cancelled HYP-CALL-007"))
+                && calls.values().stream()
+                        .map(CallHistory::plan)
+                        .noneMatch(each -> each.isWithin(call.plan()) && each.has(Feature.STUBBORN))) {
+            trace.violated(call.violates(Invariant.STOPPING, "was abandoned without a cause"));
         }
     }
 

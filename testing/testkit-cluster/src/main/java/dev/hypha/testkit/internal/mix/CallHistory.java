@@ -40,6 +40,13 @@ public record CallHistory(Plan plan, List<CallEvent> events) {
         return found;
     }
 
+    /// Counts the runs that were interrupted for a reason.
+    long stops(String reason) {
+        return all(Kind.STOPPED).stream()
+                .filter(each -> each.detail().equals(reason))
+                .count();
+    }
+
     /// Returns each reading of the outcome of the task that an event belongs to.
     public List<CallEvent> outcomes(CallEvent ofTask) {
         return all(Kind.SUCCEEDED, Kind.FAILED, Kind.FAILED_UNRUN).stream()

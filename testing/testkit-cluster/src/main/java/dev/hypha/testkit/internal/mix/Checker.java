@@ -20,22 +20,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /// Checks the events of a mix against the [Invariant]s. It uses their order, but judges no duration.
 public final class Checker {
     private final Map<String, CallHistory> calls;
     private final Circumstances around;
-    private final List<Violation> found = new ArrayList<>();
+    private final List<Violation> found;
 
-    private Checker(Map<String, CallHistory> calls, Circumstances around) {
+    private Checker(Map<String, CallHistory> calls, Circumstances around, List<Violation> found) {
         this.calls = calls;
         this.around = around;
+        this.found = found;
     }
 
-    /// Returns all violations in the events of a cluster that is at rest.
+    /// Returns all violations in the events of a cluster that is at rest. Each trouble may have touched any call.
     public static List<Violation> check(Mix mix, Collection<CallEvent> events, Circumstances around) {
-        Checker checker = new Checker(CallHistory.of(mix, events), around);
-        for (CallHistory call : checker.calls.values()) {
+        return check(CallHistory.of(mix, events), _ -> around);
+    }
+
+    /// Returns all violations in the calls of a cluster that is at rest.
+    ///
+    /// @param touching gives the troubles that have touched a call
+    public static List<Violation> check(Map<String, CallHistory> calls, Function<CallHistory, Circumstances> touching) {
+        List<Violation> found = new ArrayList<>();
+        for (CallHistory call : calls.values()) {
+            Checker checker = new Checker(calls, touching.apply(call), found);
             checker.checkReported(call);
             checker.checkOutcomes(call);
             checker.checkStarts(call);
@@ -45,8 +55,8 @@ public final class Checker {
             checker.checkReasons(call);
             checker.checkCheckpoints(call);
         }
-        checker.checkResource();
-        return checker.found;
+        found.addAll(checkResource(calls.values(), touching));
+        return found;
     }
 
     /// Returns a violation for each thing that a node at rest holds, by `NodeBridge.held()`.
@@ -110,7 +120,7 @@ public final class Checker {
                     Invariant.MAY_HAVE_RUN,
                     "ran, though " + outcome.firstWord() + " denies it");
             require(
-                    !survived(spawn) || FailureCauses.explain(outcome, call.plan(), around),
+                    !survived(spawn) || FailureCauses.explain(outcome, call, around),
                     call,
                     Invariant.NO_LOSS,
                     outcome.firstWord() + " without a cause");
@@ -122,11 +132,7 @@ public final class Checker {
         boolean onBothSides = plan.has(Feature.DETACHED) && plan.has(Feature.RETRIES) && around.any(BROKEN_CONNECTION);
         boolean mayMove = plan.has(Feature.CHECKPOINTS) && around.any(CHANGED_WORKERS);
         // An idempotent run that a drain has cancelled uses no attempt.
-        long cutOff = around.any(CUT_OFF)
-                ? call.all(Kind.STOPPED).stream()
-                        .filter(each -> each.detail().equals("CANCELLED"))
-                        .count()
-                : 0;
+        long cutOff = around.any(CUT_OFF) ? call.stops("CANCELLED") : 0;
         Set<String> seen = new HashSet<>();
         for (CallEvent start : call.all(Kind.STARTED)) {
             require(
@@ -135,7 +141,7 @@ public final class Checker {
                     Invariant.AT_MOST_ONCE,
                     "an attempt ran twice");
             require(
-                    start.attempt() <= (plan.has(Feature.RETRIES) ? Plan.ATTEMPTS + cutOff : 1) || mayMove,
+                    start.attempt() <= (plan.has(Feature.RETRIES) ? plan.attempts() + cutOff : 1) || mayMove,
                     call,
                     Invariant.AT_MOST_ONCE,
                     "too many attempts");
@@ -160,7 +166,14 @@ public final class Checker {
             List<String> logged = around.warnings().stream()
                     .filter(line -> line.contains("HYP-CALL-018") && line.contains(spawn.task() + " "))
                     .toList();
-            require(!logged.isEmpty() || !survived(spawn), call, Invariant.DETACHED, "neither ran nor was logged");
+            // Nobody is left to log a call that waited on a killed node after its caller had closed.
+            boolean lostBothNodes =
+                    around.any(CLOSED_CALLER) && !around.killed().isEmpty();
+            require(
+                    !logged.isEmpty() || !survived(spawn) || lostBothNodes,
+                    call,
+                    Invariant.DETACHED,
+                    "neither ran nor was logged");
             boolean hasCause = call.plan().has(Feature.DEADLINES)
                     || around.any(BROKEN_CONNECTION, CUT_OFF, NO_WORKER, FULL_NODE, TAINT, FENCE);
             require(hasCause, call, Invariant.DETACHED, "dropped without a cause");
@@ -198,9 +211,11 @@ public final class Checker {
         }
     }
 
-    /// A parent does not stop either while its own scope waits for a child on a silent node.
+    /// A parent does not stop either while it waits for a child on a silent node, or for a stubborn one.
     private boolean mayBeAbandoned(Plan plan) {
-        return plan.has(Feature.STUBBORN) || (plan.has(Feature.NESTED) && around.any(SILENCE));
+        return plan.has(Feature.STUBBORN)
+                || (plan.has(Feature.NESTED) && around.any(SILENCE))
+                || (plan.has(Feature.UNINTERRUPTIBLE) && plan.mix().used().contains(Feature.STUBBORN));
     }
 
     private void checkReasons(CallHistory call) {
@@ -239,29 +254,31 @@ public final class Checker {
         }
     }
 
-    private void checkResource() {
+    private static List<Violation> checkResource(
+            Collection<CallHistory> calls, Function<CallHistory, Circumstances> touching) {
         record Use(CallHistory call, CallEvent start, CallEvent end) {}
         List<Use> uses = new ArrayList<>();
-        for (CallHistory call : calls.values()) {
+        for (CallHistory call : calls) {
             if (call.plan().has(Feature.RESOURCES)) {
                 call.all(Kind.STARTED)
                         .forEach(start -> call.end(start).ifPresent(end -> uses.add(new Use(call, start, end))));
             }
         }
         uses.sort(Comparator.comparingLong(each -> each.start.nanos()));
+        List<Violation> found = new ArrayList<>();
         Map<String, Use> lastByNode = new HashMap<>();
         for (Use use : uses) {
             Use last = lastByNode.put(use.start.node(), use);
+            if (last == null || last.end.nanos() <= use.start.nanos()) {
+                continue;
+            }
+            Circumstances around = touching.apply(last.call);
             // An abandoned function may outlive its node, whose successor has the same name.
-            if (last != null
-                    && survived(use.start)
+            if (!around.killed().contains(use.start.node())
                     && !(last.call.plan().has(Feature.STUBBORN) && around.any(CHANGED_WORKERS))) {
-                require(
-                        last.end.nanos() <= use.start.nanos(),
-                        use.call,
-                        Invariant.ADMISSION,
-                        "two calls held one resource");
+                found.add(use.call.violates(Invariant.ADMISSION, "two calls held one resource"));
             }
         }
+        return found;
     }
 }

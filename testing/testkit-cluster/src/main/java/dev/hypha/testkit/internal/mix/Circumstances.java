@@ -6,7 +6,7 @@ import java.util.Set;
 
 /// What was done to the cluster while a mix ran. Each excuses only the outcomes that it can cause.
 ///
-/// @param troubles what has happened at least once
+/// @param troubles what may have touched the calls that are judged
 /// @param killed the nodes that were killed, whose events may be incomplete
 /// @param warnings what the nodes have logged; only lines with `HYP-CALL-018` matter
 public record Circumstances(Set<Trouble> troubles, Set<String> killed, List<String> warnings) {

@@ -18,10 +18,14 @@ public enum Feature {
     STUBBORN(8),
     /// It spawns calls.
     NESTED(4),
+    /// It waits for those calls in `CompletableFuture.join()`, which no interrupt ends.
+    UNINTERRUPTIBLE(2),
     /// It reads a channel that its child writes.
     CHANNELS(8),
     /// It is idempotent, has attempts left, and may throw.
     RETRIES(3),
+    /// It has only two attempts, and may throw in all of them.
+    FEW_ATTEMPTS(2),
     /// It makes a checkpoint in each attempt.
     CHECKPOINTS(2),
     /// The call declares a processor.

@@ -77,6 +77,17 @@ final class FunctionRun {
             children.addAll(caller.spawn(plan.child(task.attempt(), "1")));
             children.addAll(caller.spawn(plan.child(task.attempt(), "2")));
         }
+        if (plan.has(Feature.UNINTERRUPTIBLE)) {
+            for (JoinHandle<?> each : children) {
+                var _ = each.asStage()
+                        .toCompletableFuture()
+                        .handle((_, _) -> each)
+                        .join();
+            }
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
         if (plan.has(Feature.CHANNELS)) {
             ChannelTransfer.read(task, plan.child(task.attempt(), Plan.WRITER), reporter);
         } else if (plan.name().endsWith(Plan.WRITER)) {

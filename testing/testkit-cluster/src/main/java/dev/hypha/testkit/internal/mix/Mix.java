@@ -19,11 +19,14 @@ public record Mix(long seed, Set<Feature> used, Set<Feature> stressed) {
     /// The grace period that nodes need to abandon a [Feature#STUBBORN] function. A shorter one is not allowed.
     public static final Duration GRACE = Duration.ofSeconds(1);
 
-    /// Features that fill a node or a connection, but only together, and only if few others end calls early.
-    private static final List<Set<Feature>> JAMS = List.of(
+    /// Features that fill a queue or reach a rare path, but only together, and if few others end calls early.
+    private static final List<Set<Feature>> COMBINATIONS = List.of(
             EnumSet.of(Feature.LONG, Feature.RESOURCES, Feature.LARGE_ARGUMENTS),
             EnumSet.of(Feature.LONG, Feature.COMPUTING),
-            EnumSet.of(Feature.LARGE_RESULTS, Feature.DEADLINES, Feature.SLEEPING));
+            EnumSet.of(Feature.LARGE_RESULTS, Feature.DEADLINES, Feature.SLEEPING),
+            EnumSet.of(Feature.CANCELS, Feature.LARGE_ARGUMENTS),
+            EnumSet.of(Feature.CANCELS, Feature.NESTED, Feature.UNINTERRUPTIBLE),
+            EnumSet.of(Feature.SLEEPING, Feature.RETRIES, Feature.FEW_ATTEMPTS, Feature.CHECKPOINTS));
 
     /// In most calls, these would make a seed take too long. A call that is CPU-bound is never long.
     private static final Set<Feature> NEVER_STRESSED = EnumSet.of(Feature.NESTED, Feature.LONG, Feature.STUBBORN);
@@ -31,15 +34,16 @@ public record Mix(long seed, Set<Feature> used, Set<Feature> stressed) {
     /// Draws the features.
     public static Mix of(long seed) {
         RandomGenerator random = new SplittableRandom(seed);
-        Set<Feature> jam = random.nextInt(7) == 0 ? JAMS.get(random.nextInt(JAMS.size())) : Set.of();
+        Set<Feature> combined =
+                random.nextInt(4) == 0 ? COMBINATIONS.get(random.nextInt(COMBINATIONS.size())) : Set.of();
         Set<Feature> used = EnumSet.noneOf(Feature.class);
         Set<Feature> stressed = EnumSet.noneOf(Feature.class);
         for (Feature each : Feature.values()) {
-            if (jam.contains(each) || random.nextInt(jam.isEmpty() ? 100 : 250) < each.percentOfMixes()) {
+            if (combined.contains(each) || random.nextInt(combined.isEmpty() ? 100 : 250) < each.percentOfMixes()) {
                 used.add(each);
                 if (NEVER_STRESSED.contains(each)
-                        ? each == Feature.LONG && jam.contains(Feature.COMPUTING)
-                        : jam.contains(each) || random.nextInt(4) == 0) {
+                        ? each == Feature.LONG && combined.contains(Feature.COMPUTING)
+                        : combined.contains(each) || random.nextInt(4) == 0) {
                     stressed.add(each);
                 }
             }

@@ -7,6 +7,7 @@ import static dev.hypha.testkit.internal.mix.Feature.CHECKPOINTS;
 import static dev.hypha.testkit.internal.mix.Feature.COMPUTING;
 import static dev.hypha.testkit.internal.mix.Feature.DEADLINES;
 import static dev.hypha.testkit.internal.mix.Feature.DETACHED;
+import static dev.hypha.testkit.internal.mix.Feature.FEW_ATTEMPTS;
 import static dev.hypha.testkit.internal.mix.Feature.KEYS;
 import static dev.hypha.testkit.internal.mix.Feature.LARGE_ARGUMENTS;
 import static dev.hypha.testkit.internal.mix.Feature.LARGE_RESULTS;
@@ -20,6 +21,7 @@ import static dev.hypha.testkit.internal.mix.Feature.RETRIES;
 import static dev.hypha.testkit.internal.mix.Feature.SCOPES;
 import static dev.hypha.testkit.internal.mix.Feature.SLEEPING;
 import static dev.hypha.testkit.internal.mix.Feature.TIME_LIMITS;
+import static dev.hypha.testkit.internal.mix.Feature.UNINTERRUPTIBLE;
 
 import dev.hypha.Call;
 import dev.hypha.Placement;
@@ -36,8 +38,6 @@ import java.util.random.RandomGenerator;
 /// @param name such as `7`, or `7/2.1` for the first child of that call's second attempt
 /// @param features what it uses
 public record Plan(Mix mix, String name, Set<Feature> features) {
-    static final int ATTEMPTS = 4;
-
     /// The end of the name of a child that writes to its parent's channel.
     static final String WRITER = "writer";
 
@@ -65,15 +65,34 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         if (drawn.contains(NESTED) || drawn.contains(CHANNELS)) { // it would hold what its children wait for
             drawn.removeAll(EnumSet.of(RESOURCES, PROCESSORS));
         }
-
+        if (!drawn.contains(NESTED)) {
+            drawn.remove(UNINTERRUPTIBLE);
+        }
+        if (!drawn.contains(RETRIES) || drawn.contains(KEYS)) { // the two spawns of a key share their failures
+            drawn.remove(FEW_ATTEMPTS);
+        }
         if (drawn.contains(DETACHED)) {
             drawn.removeAll(EnumSet.of(CANCELS, SCOPES));
+        }
+        if (new Plan(mix, name, drawn).isHardToCancel()) { // so a lost cancellation shows
+            drawn.add(LONG);
         }
         drawn.remove(drawn.contains(RETRIES) ? COMPUTING : CHECKPOINTS);
         if (drawn.contains(COMPUTING)) {
             drawn.removeAll(EnumSet.of(SLEEPING, LONG, LARGE_ARGUMENTS, LARGE_RESULTS, CHANGED_ARGUMENTS));
         }
         return new Plan(mix, name, drawn);
+    }
+
+    /// Whether its cancellation may overtake it, or must pass through a parent that ignores interrupts.
+    private boolean isHardToCancel() {
+        if (has(DETACHED) || has(NON_BLOCKING) || name.endsWith(WRITER)) {
+            return false;
+        }
+        return has(CANCELS)
+                ? has(LARGE_ARGUMENTS)
+                : parent().filter(each -> each.has(UNINTERRUPTIBLE) && each.has(CANCELS))
+                        .isPresent();
     }
 
     /// Whether it uses a feature.
@@ -85,6 +104,11 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
     public Optional<Plan> parent() {
         int end = name.lastIndexOf('/');
         return end < 0 ? Optional.empty() : Optional.of(mix.plan(name.substring(0, end)));
+    }
+
+    /// Whether it is another call, or a descendant of it.
+    public boolean isWithin(Plan other) {
+        return name.equals(other.name) || name.startsWith(other.name + "/");
     }
 
     Plan child(int attempt, String which) {
@@ -114,6 +138,9 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
                         || number("noticed", 2) == 0)) { // nodes do not queue functions that compute for less
             return Duration.ofMillis(20 + number("work", 44));
         }
+        if (has(FEW_ATTEMPTS) && has(CHECKPOINTS) && !has(LONG)) { // long enough to meet a drain
+            return Duration.ofMillis(40);
+        }
         return has(LONG) ? Duration.ofMillis(2_500) : has(SLEEPING) || has(COMPUTING) ? moment("work") : Duration.ZERO;
     }
 
@@ -132,8 +159,13 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         return work().isPositive() && number("close " + purpose, 4) == 0 ? work() : moment(purpose);
     }
 
+    /// Returns how many attempts its policy allows.
+    int attempts() {
+        return has(FEW_ATTEMPTS) ? 2 : has(RETRIES) ? 4 : 1;
+    }
+
     boolean throwsIn(int attempt) {
-        return has(RETRIES) && attempt <= number("failures", 3);
+        return has(RETRIES) && attempt <= number("failures", has(FEW_ATTEMPTS) ? 5 : 3);
     }
 
     byte[] argument() {
@@ -161,7 +193,7 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
     <R> Call<R> applyTo(Call<R> plain) {
         Call<R> call = has(RESOURCES) ? plain.on(Placement.ANY.requiring(Mix.RESOURCE, 1)) : plain;
         if (has(RETRIES)) {
-            RetryPolicy retries = new RetryPolicy(ATTEMPTS, moment("pause"), Duration.ofMillis(100));
+            RetryPolicy retries = new RetryPolicy(attempts(), moment("pause"), Duration.ofMillis(100));
             call = has(TIME_LIMITS) ? call.retrying(retries.evenAfterTimeout()) : call.retrying(retries);
         }
         call = has(TIME_LIMITS) ? call.timeLimit(timeLimit()) : call;
