@@ -1,80 +1,61 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.NodeQueue.Entry;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
-import dev.hypha.core.internal.callee.Gate;
-import dev.hypha.core.internal.frames.Demands;
-import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.internal.NodeThread;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The one way into the node for an [Execution], and out of its queues again.
+/// The one way into the node for an [Execution], and out of its queue again.
 ///
-/// A call waits, as far as it must, for the node's program, for its key, for resources, for a slot and for its caller's
-/// consent. Then it gets a thread, on which it asks the [Processors].
+/// A call with the key of another one gets its outcome. Any other enters the [NodeQueue], and gets a thread when that
+/// has granted it all that it needs.
 final class Admission {
-    private final Executions executions;
+    private final NodeQueue queue;
+    private final KeyedOutcomes keys;
     private final LocalExecutions local;
     private final OperationThreads operations = new OperationThreads();
 
-    Admission(Executions executions, LocalExecutions local) {
-        this.executions = executions;
+    Admission(NodeQueue queue, KeyedOutcomes keys, LocalExecutions local) {
+        this.queue = queue;
+        this.keys = keys;
         this.local = local;
     }
 
     // ---- entering
 
     /// Takes a call as far as it can go now.
-    ///
-    /// @return RUN or FULL if it still belongs to this thread, which must start or end it
-    Gate.Entry admit(Execution execution) {
-        Gate.Entry entry = enter(execution);
-        if (entry == Gate.Entry.WAIT || entry == Gate.Entry.SETTLED) {
+    Entry admit(Execution execution) {
+        if (!execution.key().isEmpty() && !keys.isFirst(execution)) {
             checkWaiting(execution);
+            return Entry.TAKEN;
         }
-        if (entry == Gate.Entry.WAIT || entry == Gate.Entry.RUN) {
-            execution.node.evictions().admitted(execution);
+        Map<String, Long> resources = execution.demands().resources();
+        Optional<String> missing = queue.missing(resources);
+        if (missing.isPresent()) {
+            Endings.fail(
+                    execution,
+                    new Failure.NotStarted("node " + execution.node() + " has not as much of the resource "
+                            + missing.get() + " as the " + resources.get(missing.get()) + " that are required"));
+            return Entry.TAKEN;
+        }
+        execution.node.evictions().admitted(execution); // first, because the queue may start it
+        Entry entry = queue.enter(execution);
+        if (entry == Entry.TAKEN) {
+            checkQueued(execution);
         }
         return entry;
     }
 
-    private Gate.Entry enter(Execution execution) {
-        Gate.Entry entry = executions.held().isHolding() && execution instanceof RemoteExecution
-                ? executions.held().enter(execution)
-                : Gate.Entry.RUN;
-        if (entry != Gate.Entry.RUN) {
-            return entry;
-        }
-        if (!execution.key().isEmpty() && !executions.keys().isFirst(execution)) {
-            return Gate.Entry.SETTLED;
-        }
-        entry = reserve(execution);
-        return entry != Gate.Entry.RUN || execution.ungated
-                ? entry
-                : executions.gate().enter(execution, execution.priority());
-    }
-
-    private Gate.Entry reserve(Execution execution) {
-        Demands demands = execution.demands();
-        if (demands.resources().isEmpty()) {
-            return Gate.Entry.RUN;
-        }
-        @Nullable String missing = executions.reservations().missing(demands);
-        if (missing != null) {
-            Endings.fail(
-                    execution,
-                    new Failure.NotStarted("node " + execution.node() + " has not as much of the resource " + missing
-                            + " as the " + demands.resources().get(missing) + " that are required"));
-            return Gate.Entry.SETTLED;
-        }
-        return executions.reservations().enter(execution, demands, execution.priority());
-    }
-
     /// Admits a call that this node has spawned. The spawning thread waits while the queue is full.
     void admitOwn(LocalExecution execution) {
-        Gate.Entry entry = admit(execution);
-        while (entry == Gate.Entry.FULL && execution.demands().resources().isEmpty()) {
+        Entry entry = admit(execution);
+        while (entry == Entry.FULL && execution.demands().resources().isEmpty()) {
             if (execution.isStopping()) {
                 Endings.fail(execution, Stops.failure(execution, false));
                 return;
@@ -88,22 +69,17 @@ final class Admission {
         goOn(execution, entry);
     }
 
-    /// Admits a call that has waited for the node's program, for its key or for a verdict.
+    /// Admits a call that has waited for its key or for a verdict.
     void admitAgain(Execution execution) {
         goOn(execution, admit(execution));
     }
 
-    private void goOn(Execution execution, Gate.Entry entry) {
-        if (entry == Gate.Entry.RUN) {
-            start(execution);
-        } else if (entry == Gate.Entry.FULL) {
+    private void goOn(Execution execution, Entry entry) {
+        if (entry == Entry.RUN) {
+            startThread(execution);
+        } else if (entry == Entry.FULL) {
             Endings.fail(execution, execution.node.full());
         }
-    }
-
-    /// Admits the calls that wait for the node's program, and from now on all others.
-    void acceptHeld() {
-        executions.held().end().forEach(this::admitAgain);
     }
 
     /// Starts an operator's request immediately and without any limit, because it must also work on a full node.
@@ -112,18 +88,9 @@ final class Admission {
         operations.start(execution);
     }
 
-    /// Requests a slot for a call that has waited for resources and now holds them.
-    void reserved(Execution execution) {
-        if (execution.ungated || executions.gate().enterQueued(execution, execution.priority()) == Gate.Entry.RUN) {
-            start(execution);
-        } else {
-            checkWaiting(execution);
-        }
-    }
-
     /// Waits for room in the queue. This slows down a program that spawns calls faster than the node runs them.
     /// An interrupt does not end the wait, but is kept for later code.
-    private Gate.Entry admitWhenThereIsRoom(LocalExecution execution) {
+    private Entry admitWhenThereIsRoom(LocalExecution execution) {
         @Nullable Execution running = Execution.currentOrNull();
         if (running != null) {
             running.blocked();
@@ -131,13 +98,13 @@ final class Admission {
         boolean interrupted = false;
         while (true) {
             try {
-                executions.gate().awaitRoom(execution);
+                queue.awaitRoom(execution);
                 break;
             } catch (InterruptedException e) {
                 interrupted = true;
             }
         }
-        Gate.Entry entry = admit(execution); // first, as the lent slot may be the only room
+        Entry entry = admit(execution); // first, as the lent slot may be the only room
         if (running != null) {
             running.unblocked();
         }
@@ -147,45 +114,31 @@ final class Admission {
         return entry;
     }
 
-    /// Records that a call waits for a processor instead of running.
-    ///
-    /// @return whether it must give its slot back
-    boolean setAside(Execution execution) {
+    /// Returns whether the function of a call may begin on this thread. Thousands of calls can have a thread when the
+    /// first of them show that their function computes or blocks. The others then wait in the queue.
+    boolean confirm(Execution execution) {
+        if (execution.ungated || execution.isStopping()) {
+            return true;
+        }
+        FunctionProfile function = execution.profile();
+        @Nullable Ticket<Execution> ticket = execution.ticket;
+        if (ticket == null ? function.isQuick() : !ticket.isOutdated()) {
+            if (ticket == null || ticket.usage() == null) {
+                function.countCall();
+            }
+            return true;
+        }
         if (execution instanceof LocalExecution here) {
             local.remove(here);
         }
-        return executions.gate().setAside(execution);
+        queue.reconsider(execution);
+        checkQueued(execution);
+        return false;
     }
 
-    /// Starts a call that was set aside, and now holds a processor.
-    void resume(Execution execution) {
-        // Made first: if there is no memory after the slot is taken, only the rest may be repeated.
-        Runnable start = () -> startThread(execution);
-        Runnable check = () -> checkWaiting(execution);
-        ErrorGuard.untilMemory(executions.gate().resume(execution) == Gate.Entry.RUN ? start : check);
-    }
-
-    /// Lets a call that holds a processor, but gets no slot, wait like a new one. It can then move to another node.
-    void requeue(Execution execution) {
-        if (executions.gate().remove(execution)) {
-            executions.processors().leave(execution);
-            ErrorGuard.untilMemory(execution::reportWaitForSlot); // first, so that its STARTED cannot overtake this
-            executions.gate().requeue(execution);
-            checkWaiting(execution);
-        }
-    }
-
-    /// Starts a call that has waited and now holds a slot.
-    void start(Execution execution) {
-        if (execution instanceof RemoteExecution remote && remote.ticket == null) { // else its caller has consented
-            try {
-                StartConsent.ask(remote);
-            } catch (OutOfMemoryError e) {
-                ErrorGuard.untilMemory(() -> StartConsent.ask(remote)); // else it would keep its slot for ever
-            }
-        } else {
-            startThread(execution);
-        }
+    private void checkQueued(Execution execution) {
+        execution.node.evictions().admitted(execution);
+        checkWaiting(execution);
     }
 
     void startThread(Execution execution) {
@@ -237,18 +190,15 @@ final class Admission {
         return true;
     }
 
-    /// Lets a call that waits to start wait for a verdict instead, without its slot and its resources.
+    /// Lets a call that waits to start wait for a verdict instead.
     ///
     /// @return false if the call does not wait for that, or its caller does not know it
     boolean suspend(RemoteExecution execution) {
         Wait what = execution.state().waiting();
-        if (what == Wait.KEY
-                || what == Wait.VERDICT
-                || executions.processors().hasConsent(execution)
-                || !leave(execution, what)) {
+        if (what == Wait.KEY || what == Wait.VERDICT || !execution.awaitsConsent() || !leave(execution, what)) {
             return false;
         }
-        Endings.freeRoom(execution);
+
         execution.state().waitFor(Wait.VERDICT);
         if (execution.isStopping()) {
             withdraw(execution);
@@ -260,12 +210,9 @@ final class Admission {
     private boolean leave(Execution execution, Wait what) {
         return switch (what) {
             case NOTHING -> false;
-            case PROGRAM -> executions.held().remove(execution);
-            case KEY -> executions.keys().remove(execution);
-            case RESOURCES -> executions.reservations().remove(execution);
-            case SLOT -> executions.gate().remove(execution);
-            case PROCESSOR -> executions.processors().remove(execution);
-            case PROCEED, VERDICT -> execution.state().leave(what);
+            case KEY -> keys.remove(execution);
+            case QUEUE -> queue.remove(execution);
+            case VERDICT -> execution.state().leave(what);
         };
     }
 
@@ -281,7 +228,8 @@ final class Admission {
         }
         if (lends) {
             Sampling.endsOwnWork(execution);
-            executions.gate().leave();
+            queue.endTurn(execution);
+            queue.giveSlotBack();
         }
     }
 
@@ -290,10 +238,14 @@ final class Admission {
     void takeSlotBack(Execution execution) {
         Family members = execution.family();
         synchronized (members) {
-            if (!members.endsToWait() || execution.ungated || executions.gate().reenter(execution)) {
+            if (!members.endsToWait() || execution.ungated) {
+                return;
+            }
+            queue.slots().takeAgain();
+            if (execution.state().hold(CalleeState.SLOT)) {
                 return;
             }
         }
-        executions.gate().leave(); // the call was abandoned meanwhile
+        queue.giveSlotBack(); // the call was abandoned meanwhile
     }
 }

@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.Strategy;
+import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.scheduling.Balancer;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.transport.Features;
@@ -15,15 +16,19 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Moves this node's calls that wait for a processor, here or on other nodes, as a [Balancer] decides. [Moves] does the
-/// same for slots and resources. Where a method takes a link, null stands for this node. Thread-safe.
+/// Takes this node's waiting calls back, from here or from other nodes, when a [Balancer] finds room for them. As long
+/// as no node has room, they keep their places. Where a method takes a link, null stands for this node. Thread-safe.
 final class Balancing {
+    /// So many of each kind of the calls that a full node does not want yet can move in one tick.
+    private static final int HELD_BACK_MAX = 64;
+
     private final NodeParts node;
     private final Balancer<NodeId, SpawnedCall<?>> balancer = new Balancer<>();
     private @Nullable View view;
 
     /// What decides to which nodes a call may go.
-    private record Kind(long function, Optional<String> unit, Placement placement, Set<NodeId> failedAt) {}
+    private record Kind(
+            long function, Optional<String> unit, Placement placement, Set<NodeId> failedAt, Set<Object> refusedBy) {}
 
     Balancing(NodeParts node) {
         this.node = node;
@@ -33,25 +38,61 @@ final class Balancing {
         return link == null ? node.id() : link.peerId();
     }
 
-    /// Records that a call waits for a processor.
-    void queued(SpawnedCall<?> spawned, @Nullable CallerLink link) {
-        Call<?> call = spawned.call();
-        boolean mayMove =
-                Moves.mayMove(spawned) && isChosenByLoad(call.placement().strategy());
-        if (mayMove) {
-            spawned.extras().enterBalancing();
+    /// Records that a call waits at a node, which is either full or only busy.
+    void queued(SpawnedCall<?> spawned, @Nullable CallerLink link, boolean isFull) {
+        if (isFull && link != null) {
+            link.callee().rooms().filled(spawned.call().placement().rules().resources());
         }
         synchronized (this) {
-            balancer.busy(idOf(link));
-            if (mayMove && !spawned.isDone()) {
-                Kind kind = new Kind(
-                        call.function().id(),
-                        call.unit(),
-                        call.placement(),
-                        spawned.known().history().failedNodes());
-                balancer.add(spawned, idOf(link), kind, spawned.priority());
+            balancer.queuedAt(idOf(link), isFull);
+        }
+        add(spawned, idOf(link), isFull);
+    }
+
+    private void add(SpawnedCall<?> spawned, NodeId at, boolean isFull) {
+        Call<?> call = spawned.call();
+        if (isBound(spawned) || !(isFull || isChosenByLoad(call.placement().strategy()))) {
+            return;
+        }
+        spawned.extras().enterBalancing();
+        Kind kind = new Kind(
+                call.function().id(),
+                call.unit(),
+                call.placement(),
+                spawned.known().history().failedNodes(),
+                spawned.known().search().refusingNodes());
+        synchronized (this) {
+            if (!spawned.isDone() && at.equals(placeOf(spawned))) {
+                balancer.add(spawned, at, kind, spawned.priority(), isFull);
             }
         }
+    }
+
+    private @Nullable NodeId placeOf(SpawnedCall<?> call) {
+        return switch (call.target()) {
+            case null -> null;
+            case CallerLink link -> link.peerId();
+            default -> node.id();
+        };
+    }
+
+    /// These would otherwise stay behind calls that cannot move.
+    private void addHeldBack(CallerLink link) {
+        for (SpawnedCall<?> each : link.outgoing().heldBack(HELD_BACK_MAX)) {
+            if (link.callee().rooms().isFull(each.call().placement().rules().resources())) {
+                add(each, link.peerId(), true);
+            }
+        }
+    }
+
+    /// A call stays if its node may remember something for its idempotency key or affinity, which is worth the wait, or
+    /// if its placement allows only that node. It also stays if it may have run there, or is kept apart from others.
+    private static boolean isBound(SpawnedCall<?> call) {
+        return call.known().history().isResent()
+                || SuspectCalls.isSuspect(call)
+                || call.hasKey()
+                || Chooser.isWorthWaiting(call.call().placement().strategy())
+                || call.call().placement().rules().node().isPresent();
     }
 
     /// With any other strategy, the program has decided how many calls each node gets.
@@ -70,16 +111,28 @@ final class Balancing {
 
     /// Records that a node has an idle processor, and moves calls there.
     void idle(@Nullable CallerLink link) {
+        synchronized (this) {
+            balancer.idle(idOf(link));
+        }
+        moveTo(idOf(link));
+    }
+
+    /// Records that a node is no longer full for calls with some resources, and moves calls there.
+    void hasRoom(CallerLink link, Map<String, Long> resources) {
+        link.callee().rooms().freed(resources);
+        moveTo(link.peerId());
+    }
+
+    private void moveTo(NodeId to) {
         List<Destination> all = node.peers().destinations().all();
         List<Balancer.Move<NodeId, SpawnedCall<?>>> moves;
         synchronized (this) {
-            balancer.idle(idOf(link));
-            moves = balancer.planFor(view(all), idOf(link), System.nanoTime());
+            moves = balancer.planFor(view(all), to, System.nanoTime());
         }
         moves.forEach(this::move);
     }
 
-    /// Whether calls of this node wait for a processor at a node.
+    /// Whether calls of this node wait at a node for a processor, or for their function's limit.
     synchronized boolean isBusy(NodeId other) {
         return balancer.isBusy(other);
     }
@@ -94,6 +147,7 @@ final class Balancing {
         if (node.peers().destinations().isAlone()) {
             return;
         }
+        node.peers().links().forEach(this::addHeldBack);
         List<Destination> all = node.peers().destinations().all();
         List<Balancer.Move<NodeId, SpawnedCall<?>>> moves;
         synchronized (this) {
@@ -102,16 +156,27 @@ final class Balancing {
         moves.forEach(this::move);
     }
 
+    /// For a call from a full node, its preferences and its strategy choose among all nodes that have room.
     private void move(Balancer.Move<NodeId, SpawnedCall<?>> move) {
         SpawnedCall<?> call = move.call();
-        call.extras().search().directTo(move.to());
+        NodeSearch search = call.extras().search();
+        if (!move.fromFull()) {
+            search.directTo(move.to());
+        } else if (node.peers().destinations().roomFor(call, move.from()) instanceof Destination other) {
+            if (search.refusingNodes().contains(other.info().id())) { // else it would be placed where it waits
+                search.directTo(other.info().id());
+            }
+        } else {
+            add(call, move.from(), true);
+            return;
+        }
         boolean isTaken = switch (call.target()) {
-            case CallerLink link -> call.takeBack(link);
+            case CallerLink link -> call.takeBack(link) || link.outgoing().takeBackHeld(call);
             case LocalExecution here -> FailedAttempt.takeBack(here);
             case null, default -> false;
         };
         if (!isTaken) {
-            var _ = call.extras().search().takeDirection();
+            var _ = search.takeDirection();
         }
     }
 
@@ -132,9 +197,7 @@ final class Balancing {
         View(List<Destination> source) {
             this.source = source;
             for (Destination each : source) {
-                if (each.isUsable()
-                        && each.info().runsCalls()
-                        && (each.link == null || each.link.knows(Features.PROCESSORS))) {
+                if (each.isUsable() && each.info().runsCalls()) {
                     workers.put(each.info().id(), each);
                 }
             }
@@ -158,9 +221,11 @@ final class Balancing {
         }
 
         @Override
-        public boolean mayMove(SpawnedCall<?> spawned, NodeId from, NodeId to) {
+        public boolean mayMove(Balancer.Move<NodeId, SpawnedCall<?>> move) {
+            SpawnedCall<?> spawned = move.call();
+            NodeId to = move.to();
             Call<?> call = spawned.call();
-            @Nullable Destination present = workers.get(from);
+            @Nullable Destination present = workers.get(move.from());
             @Nullable Destination other = workers.get(to);
             return other != null
                     && other.welcomes(call)
@@ -169,7 +234,10 @@ final class Balancing {
                     && node.fencing().refusal(call.function(), other.link == null) == null
                     && !spawned.known().history().failedNodes().contains(to)
                     && !node.health().skipped(call).contains(to)
-                    && (present == null || Chooser.isAsNear(call.placement().strategy(), present.info(), other.info()));
+                    && (present == null || Chooser.isAsNear(call.placement().strategy(), present.info(), other.info()))
+                    && (move.fromFull()
+                            ? node.peers().destinations().roomFor(spawned, move.from()) != null
+                            : other.link == null || other.link.knows(Features.PROCESSORS));
         }
     }
 }

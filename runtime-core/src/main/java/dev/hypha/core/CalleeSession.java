@@ -2,8 +2,8 @@ package dev.hypha.core;
 
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelInlets;
+import dev.hypha.core.internal.code.Agreements;
 import dev.hypha.core.internal.frames.AvoidedFrame;
-import dev.hypha.core.internal.frames.CallRanges;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
@@ -11,7 +11,6 @@ import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FlushFrame;
 import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.RangeFrame;
-import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.core.internal.frames.UnsentFrame;
 import dev.hypha.spi.ValueCodec;
@@ -27,8 +26,6 @@ import dev.hypha.transport.internal.ManagedConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,17 +36,13 @@ import org.jspecify.annotations.Nullable;
 /// When the connection closes, its calls are cancelled unless they are detached, because nobody can receive their
 /// outcomes.
 final class CalleeSession implements FrameHandler {
-    /// Limits [#waited]. A caller with more different requirements forgets most of them, and tries such calls
-    /// again, so it does not need a report for each.
-    private static final int WAITED_MAX = 4 * 1024;
 
     private final NodeParts node;
     private final Connection connection;
     private final ManagedConnection managed;
     private final Backlogs backlogs;
 
-    /// Used by the thread that performs the [ProcessorEffects].
-    final CallRanges reports;
+    final StartConsent consent;
 
     private final ChannelInlets inlets;
     private final OrphanedCalls orphans;
@@ -61,11 +54,6 @@ final class CalleeSession implements FrameHandler {
     private volatile boolean closed;
     private volatile @Nullable ValueCodec agreed;
     private volatile boolean mustFlush;
-    /// The required resources of queued calls for which no ROOM was sent yet. Unused if the caller does not know
-    /// ROOM.
-    private final Set<Map<String, Long>> waited = ConcurrentHashMap.newKeySet();
-
-    private final boolean takesOffers;
 
     /// The calls by the numbers of their tasks, once the caller has begun to send them again.
     private volatile Map<Long, RemoteExecution> copies = Map.of();
@@ -78,13 +66,12 @@ final class CalleeSession implements FrameHandler {
         this.node = node;
         this.connection = connection;
         CallersTable callers = new CallersTable(connection.peer().identity());
-        this.reports = new CallRanges(connection);
+        this.consent = new StartConsent(this, node.executions().queue());
         this.managed = ManagedConnection.of(connection);
         this.backlogs = new Backlogs(connection, callers.direct());
         this.inlets = new ChannelInlets(node.channels(), connection, callers);
         this.orphans = new OrphanedCalls(node, connection.peer());
         this.incoming = new IncomingCalls(this, callers, executions);
-        this.takesOffers = knows(Features.OFFERS);
     }
 
     NodeParts node() {
@@ -110,7 +97,7 @@ final class CalleeSession implements FrameHandler {
             case FrameType.SPAWN -> incoming.onSpawn(frame);
             case FrameType.CANCEL -> incoming.onCancel(frame.id(), frame.flags());
             case FrameType.PROCEED ->
-                StartConsent.proceed(node, executions, frame.id(), RangeFrame.count(frame.flags(), frame.body()));
+                consent.proceed(executions, frame.id(), RangeFrame.count(frame.flags(), frame.body()));
             case FrameType.AVOIDED -> avoided = AvoidedFrame.read(frame.body()).reasons();
             case FrameType.UNSENT -> unsent = UnsentFrame.read(frame.body()).calls();
             case FrameType.VOTE -> node.peers().witnesses().onRequest(connection, frame);
@@ -138,38 +125,6 @@ final class CalleeSession implements FrameHandler {
     }
 
     // ---- called by executions
-
-    /// Reports to the caller that a call has to wait here.
-    void queued(RemoteExecution execution) {
-        queued(execution, 0);
-    }
-
-    void queued(RemoteExecution execution, int flags) {
-        connection.send(new ControlFrame(FrameType.QUEUED, flags, execution.callId()));
-        if (takesOffers && waited.size() < WAITED_MAX) {
-            waited.add(execution.demands().resources());
-        }
-    }
-
-    /// Whether there are queued calls of this caller for which no ROOM was sent yet.
-    boolean hasWaited() {
-        return !waited.isEmpty() && !closed;
-    }
-
-    /// The resources that those calls require.
-    Set<Map<String, Long>> waitedFor() {
-        return waited;
-    }
-
-    /// Reports to the caller that there is room again for calls that require these resources.
-    void offer(Map<String, Long> resources) {
-        waited.remove(resources); // before the frame, so that a call which is queued from now on is added again
-        connection.send(new RoomFrame(resources));
-    }
-
-    void offerProcessor() {
-        tellRoom(ControlFlags.ROOM_PROCESSOR);
-    }
 
     /// Reports whether the node is stuck; again if that has changed meanwhile, as two reports may overtake each other.
     void tellStuck() {

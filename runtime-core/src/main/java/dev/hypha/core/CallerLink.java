@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelLink;
 import dev.hypha.core.internal.channels.ChannelOutlets;
+import dev.hypha.core.internal.code.Agreements;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FunctionsFrame;
@@ -228,8 +229,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
             callee.reportedStuck((frame.flags() & ControlFlags.ROOM_STUCK) != 0);
             node.peers().changed();
         } else {
-            callee.rooms().of(RoomFrame.read(frame.body()).resources()).freed();
-            node.peers().moves().lookSoon();
+            node.balancing().hasRoom(this, RoomFrame.read(frame.body()).resources());
         }
     }
 

@@ -80,7 +80,7 @@ final class Children {
         int left = CHILDREN_LISTED_MAX;
         for (SpawnedCall<?> child = first; child != null && left-- > 0; child = child.nextSibling) {
             boolean waits = child.target() instanceof LocalExecution here
-                    ? here.state().waitsFor(Wait.RESOURCES)
+                    ? here.state().waitsFor(Wait.QUEUE)
                     : child.isQueuedThere();
             if (waits && !child.call().placement().rules().resources().isEmpty()) {
                 return true;

@@ -1,8 +1,8 @@
 package dev.hypha.core;
 
 import dev.hypha.core.internal.scheduling.FunctionProfile;
-import dev.hypha.core.internal.scheduling.ProcessorQueue;
-import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.core.internal.scheduling.RunningLoad;
+import dev.hypha.core.internal.scheduling.Usage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +53,7 @@ final class ComputingSearch {
         lastNanos = now;
         skippedTicks = 0;
         number++;
-        if (delegations.get() == 0 && (node.executions().gate().running() == 0 || areManyAndAllWait())) {
+        if (delegations.get() == 0 && (node.executions().queue().slots().taken() == 0 || areManyAndAllWait())) {
             return nothing;
         }
         if (onlyWaitBeside(sampled) && number % SKIPPED_TICKS_MAX != 0) {
@@ -70,8 +70,8 @@ final class ComputingSearch {
 
     /// Whether the search would read a long queue, and find nothing new among the few calls that run.
     private boolean onlyWaitBeside(int sampled) {
-        return node.executions().gate().aside() > LONG_QUEUE
-                && Math.max(delegations.get(), node.executions().gate().running()) <= sampled;
+        return node.executions().queue().waiting() > LONG_QUEUE
+                && Math.max(delegations.get(), node.executions().queue().slots().taken()) <= sampled;
     }
 
     private boolean areManyAndAllWait() {
@@ -83,7 +83,7 @@ final class ComputingSearch {
     static final class Found {
         private final long number;
         private final long nanos;
-        private final Map<FunctionProfile, Counts> withoutTicket = new HashMap<>();
+        private final Map<FunctionProfile, Counts> unmeasured = new HashMap<>();
         private final List<Execution> seenOnce = new ArrayList<>();
         private final List<Execution> seenTwice = new ArrayList<>();
 
@@ -101,13 +101,13 @@ final class ComputingSearch {
             if (!call.isInFunction() || call.isInline()) {
                 return;
             }
-            @Nullable Ticket<Execution> ticket = call.ticket;
-            if (ticket != null && ticket.isActive()) {
+            @Nullable Usage<Execution> usage = call.usage();
+            if (usage != null && usage.isActive()) {
                 return; // the queue samples it
             }
             boolean computes = Sampling.isComputing(call);
-            if (ticket == null) {
-                Counts counts = withoutTicket.computeIfAbsent(call.profile(), _ -> new Counts());
+            if (usage == null) {
+                Counts counts = unmeasured.computeIfAbsent(call.profile(), _ -> new Counts());
                 counts.begun++;
                 counts.computing += computes ? 1 : 0;
             }
@@ -127,11 +127,11 @@ final class ComputingSearch {
             return nanos;
         }
 
-        void teach(ProcessorQueue<?> queue) {
-            withoutTicket.forEach((function, counts) -> {
+        void teach(RunningLoad<?> load) {
+            unmeasured.forEach((function, counts) -> {
                 if (counts.computing > 0) {
-                    ProcessorQueue.Seen seen = new ProcessorQueue.Seen(counts.computing, counts.begun);
-                    queue.sampleUnlimited(function, number, nanos, seen, seenOnce.size() + seenTwice.size());
+                    RunningLoad.Seen seen = new RunningLoad.Seen(counts.computing, counts.begun);
+                    load.sampleUnmeasured(function, number, nanos, seen, seenOnce.size() + seenTwice.size());
                 }
             });
         }
@@ -140,7 +140,7 @@ final class ComputingSearch {
         List<Execution> toWatch() {
             List<Execution> all = new ArrayList<>(seenTwice);
             for (Execution each : seenOnce) {
-                if (each.ticket != null) {
+                if (each.usage() != null) {
                     all.add(each);
                 }
             }

@@ -103,12 +103,12 @@ final class Destination implements Candidate {
     @Override
     public boolean isFull(Map<String, Long> resources) {
         return link == null
-                ? !here.hasRoom(resources)
-                : link.callee().rooms().of(resources).isFull();
+                ? !here.queue().hasRoom(resources)
+                : link.callee().rooms().isFull(resources);
     }
 
     @Override
     public long load() {
-        return link == null ? here.gate().load() : link.outgoing().outstanding();
+        return link == null ? here.queue().load() : link.outgoing().outstanding();
     }
 }

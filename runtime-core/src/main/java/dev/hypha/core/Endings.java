@@ -53,11 +53,6 @@ final class Endings {
         free(call, CalleeState.ENTRY | ROOM);
     }
 
-    /// Frees the slot, processor and resources of a call that goes on waiting without them.
-    static void freeRoom(Execution call) {
-        free(call, ROOM);
-    }
-
     /// Tells the caller, and the calls that wait for the key. The memory of a large call goes with its outcome.
     ///
     /// @return the failure that was reported, if any: a result may turn out not to be encodable
@@ -86,7 +81,7 @@ final class Endings {
 
     /// Gives back those of some things that the call still holds. Its processor goes with its resources.
     static void free(Execution call, int what) {
-        Executions executions = call.node.executions();
+        NodeQueue queue = call.node.executions().queue();
         int held = call.state().release(what);
         if ((held & (CalleeState.ARGUMENTS | CalleeState.CREDIT)) != 0) {
             call.freeFrame(held);
@@ -98,16 +93,13 @@ final class Endings {
             }
         }
         if ((held & CalleeState.SLOT) != 0) {
-            executions.gate().leave();
-        }
-        if ((what & CalleeState.RESOURCES) != 0) {
-            executions.processors().endTurn(call);
-            if (call.ticket != null || call.manyFollow) {
-                executions.processors().leave(call);
-            }
+            queue.giveSlotBack();
         }
         if ((held & CalleeState.RESOURCES) != 0) {
-            executions.reservations().leave(call);
+            call.resourcesChanged(false);
+        }
+        if ((what & CalleeState.RESOURCES) != 0 && (call.ticket != null || call.manyFollow)) {
+            queue.leave(call);
         }
     }
 

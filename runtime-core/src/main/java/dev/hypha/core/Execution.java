@@ -12,24 +12,26 @@ import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.bridge.InterruptibleCall;
 import dev.hypha.core.internal.callee.CalleeState;
-import dev.hypha.core.internal.callee.QueuedCall;
 import dev.hypha.core.internal.callee.RunningCall;
 import dev.hypha.core.internal.channels.ChannelEnd;
 import dev.hypha.core.internal.channels.ChannelOwner;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.inspection.CallRecorder;
 import dev.hypha.core.internal.inspection.CoarseClock;
 import dev.hypha.core.internal.inspection.ExecutionObserver;
 import dev.hypha.core.internal.inspection.Listeners;
+import dev.hypha.core.internal.scheduling.Caller;
 import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.core.internal.scheduling.Needs;
 import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.core.internal.scheduling.Usage;
 import dev.hypha.core.internal.support.Fields;
 import dev.hypha.security.Identity;
-import dev.hypha.spi.ProcessClass;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.TraceContext;
@@ -55,7 +57,6 @@ import org.jspecify.annotations.Nullable;
 abstract class Execution
         implements TaskContext,
                 Cancellation,
-                QueuedCall,
                 RunningCall,
                 ChannelOwner,
                 InterruptibleCall,
@@ -83,6 +84,7 @@ abstract class Execution
 
     // Set before the call is admitted.
     private @Nullable ExecutionObserver observer;
+    private @Nullable FunctionProfile profile;
     boolean ungated;
 
     // Written before the call starts, and read only after that was seen.
@@ -90,11 +92,8 @@ abstract class Execution
     private @Nullable Thread thread;
     private int queuedMillis;
 
-    /// Null for most calls, which start without asking for a processor. Written under the lock of the [Processors].
+    /// Null for quick calls, which need only a slot. Written under the lock of the [NodeQueue].
     volatile @Nullable Ticket<Execution> ticket;
-
-    /// Its place within the limit of its function. Null for quick functions.
-    volatile ConcurrencyLimit.@Nullable Turn turn;
 
     /// The limit that counts it as a quick call, without a turn.
     private volatile @Nullable ConcurrencyLimit quickIn;
@@ -162,8 +161,13 @@ abstract class Execution
         return null;
     }
 
-    /// What decides its turn for a processor.
-    abstract Ticket.Terms terms();
+    /// Whose turns it shares in the queue.
+    abstract Caller queuedBy();
+
+    /// The priority among the calls that wait on this node.
+    abstract int priority();
+
+    abstract Demands demands();
 
     /// The last progress that the function reported.
     abstract Progress progress();
@@ -189,15 +193,6 @@ abstract class Execution
     Failure refusalToStart() {
         return node.fencing().refusal(function(), true);
     }
-
-    /// Reports to the caller that the call waits for a processor, and does not start without a consent.
-    abstract void reportWaitForProcessor();
-
-    /// Reports to the caller that the call has lost its slot, and does not start without a new consent.
-    void reportWaitForSlot() {}
-
-    /// Asks the caller for that consent.
-    abstract void askForConsent();
 
     /// Records the start at the caller, or else gives the call a reason to stop.
     void confirmStart() {}
@@ -231,6 +226,7 @@ abstract class Execution
     /// @param caller the position of the caller in a trace
     final void arrived(BoundFunctions.Entry function, @Nullable TraceContext caller) {
         ungated = !function.needsSlot();
+        profile = function.profile();
         @Nullable Listeners listeners = node.events().listeners();
         if (listeners != null) {
             observer = listeners.arrived(function(), this, caller);
@@ -320,15 +316,13 @@ abstract class Execution
         node.futureWaits().watch(this);
     }
 
-    @Override
-    public final void resourcesChanged(boolean held) {
+    final void resourcesChanged(boolean held) {
         node.taskEvents().tell(held ? TaskEvent.Kind.RESOURCES_TAKEN : TaskEvent.Kind.RESOURCES_RELEASED, this, null);
     }
 
     // ---- reading
 
-    @Override
-    public final CalleeState state() {
+    final CalleeState state() {
         return state;
     }
 
@@ -360,14 +354,44 @@ abstract class Execution
         return members != null && !members.children().isEmpty();
     }
 
-    @Override
-    public final @Nullable ProcessClass processClass() {
-        return function() instanceof ProcessFunction<?, ?> function ? function.owner() : null;
+    final Ticket<Execution> newTicket() {
+        Ticket<Execution> made = new Ticket<>(this, profile(), queuedBy(), priority(), sequence(), needs());
+        if (deadlineNanos() != 0) {
+            made.dueIn(deadlineNanos() - System.nanoTime());
+        }
+        return made;
     }
 
-    @Override
-    public final boolean isChild() {
-        return demands().ofTask() || parentHere() != null;
+    /// Its ticket, which a quick call gets only now; empty if its function has ended. Needs the lock of the queue.
+    final Optional<Ticket<Execution>> ticketWhileInFunction() {
+        @Nullable Ticket<Execution> before = ticket;
+        ticket = before == null ? newTicket() : before;
+        if (!isInFunction()) { // read after the write, so that this thread or the call's returns the ticket
+            ticket = before;
+            return Optional.empty();
+        }
+        return Optional.ofNullable(ticket);
+    }
+
+    /// Its place within the limit of its function; null for quick calls.
+    final ConcurrencyLimit.@Nullable Turn turn() {
+        return ticket instanceof Ticket<Execution> held ? held.turn() : null;
+    }
+
+    /// Its use of processors; null if that is not measured.
+    final @Nullable Usage<Execution> usage() {
+        return ticket instanceof Ticket<Execution> held ? held.usage() : null;
+    }
+
+    final Needs needs() {
+        Demands demands = demands();
+        return demands.resources().isEmpty() && !ungated
+                ? Needs.SLOT
+                : new Needs(
+                        !ungated,
+                        demands.resources(),
+                        demands.ofTask() || parentHere() != null,
+                        function() instanceof ProcessFunction<?, ?> inChild ? inChild.owner() : null);
     }
 
     final @Nullable ExecutionObserver observer() {
@@ -404,12 +428,7 @@ abstract class Execution
     }
 
     final FunctionProfile profile() {
-        return Objects.requireNonNull(unit.functions().get(function().id())).profile();
-    }
-
-    /// The number of processors that the call declares, or 0.
-    final int declaredProcessors() {
-        return Processors.declaredIn(demands().resources());
+        return Objects.requireNonNull(profile);
     }
 
     final boolean isInFunction() {

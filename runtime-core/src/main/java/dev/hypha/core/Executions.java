@@ -3,12 +3,12 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.callee.CallMemory;
-import dev.hypha.core.internal.callee.Gate;
-import dev.hypha.core.internal.callee.HeldCalls;
-import dev.hypha.core.internal.callee.Reservations;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
 import dev.hypha.core.internal.frames.UnitFrame;
+import dev.hypha.core.internal.scheduling.CallQueue;
+import dev.hypha.core.internal.scheduling.Obstacle;
+import dev.hypha.core.internal.scheduling.Slots;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Hello;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// All calls that run or wait on a node, whichever node spawned them: their queues, their tables, and the sessions of
+/// All calls that run or wait on a node, whichever node spawned them: their queue, their tables, and the sessions of
 /// their callers.
 final class Executions {
     private static final Logger LOG = NodeLog.of(Executions.class);
@@ -34,15 +34,12 @@ final class Executions {
 
     private final NodeId node;
     private final Admission admission;
-    private final Gate<Execution> gate;
+    private final NodeQueue queue;
     private final Processors processors;
     private final CallMemory memory = CallMemory.ofThisJvm();
-    private final Reservations<Execution> reservations;
     private final LocalExecutions local;
-    private final HeldCalls<Execution> held;
     private final KeyedOutcomes keyedOutcomes =
             new KeyedOutcomes(Runtime.getRuntime().maxMemory() / 4);
-    private final Offers offers = new Offers(this);
     private final AtomicInteger moved = new AtomicInteger();
     private final Set<CalleeSession> sessions = ConcurrentHashMap.newKeySet();
     private final Map<Origin, ReplayWindow> windows = new LinkedHashMap<>(16, 0.75f, true) {
@@ -58,15 +55,20 @@ final class Executions {
         this.node = parts.id();
         this.processors = new Processors(parts, resources);
         this.local = new LocalExecutions(options.concurrency());
-        this.admission = new Admission(this, local);
-        this.gate = new Gate<>(options.concurrency(), options.queueLength(), admission::start);
-        this.reservations =
-                new Reservations<>(NodeAmounts.addedTo(resources), options.queueLength(), admission::reserved);
-        this.held = new HeldCalls<>(options.queueLength());
+        this.queue = new NodeQueue(
+                new CallQueue.Capacity(
+                        options.concurrency(),
+                        options.queueLength(),
+                        processors.count(),
+                        NodeAmounts.addedTo(resources)),
+                new QueueEffects(parts),
+                processors.readings,
+                processors::afterChange);
+        this.admission = new Admission(queue, keyedOutcomes, local);
     }
 
-    Gate<Execution> gate() {
-        return gate;
+    NodeQueue queue() {
+        return queue;
     }
 
     Processors processors() {
@@ -77,10 +79,6 @@ final class Executions {
         return memory;
     }
 
-    Reservations<Execution> reservations() {
-        return reservations;
-    }
-
     KeyedOutcomes keys() {
         return keyedOutcomes;
     }
@@ -89,22 +87,18 @@ final class Executions {
         return sessions;
     }
 
-    HeldCalls<Execution> held() {
-        return held;
-    }
-
-    /// Whether a new call would start immediately.
-    boolean hasRoom(Map<String, Long> resources) {
-        return gate.free() > 0 && (resources.isEmpty() || reservations.fits(resources));
-    }
-
     Admission admission() {
         return admission;
     }
 
     /// The state of the slots, for operators.
     NodeLoad.Slots slots() {
-        return new NodeLoad.Slots(gate.limit(), gate.running(), gate.queued() + gate.aside(), gate.admitted());
+        Slots slots = queue.slots();
+        return new NodeLoad.Slots(
+                slots.limit(),
+                slots.taken(),
+                Math.max(0, queue.waiting() - queue.waitingFor(Obstacle.RESOURCES)),
+                slots.admitted());
     }
 
     // ---- tables of callers and calls
@@ -137,7 +131,7 @@ final class Executions {
     /// Removes a closed session that has no calls any more.
     void over(CalleeSession session) {
         sessions.remove(session);
-        processors.forget(session);
+        queue.change((calls, _) -> calls.forget(session.consent.caller));
     }
 
     /// Removes a call of this node that has ended.
@@ -148,11 +142,7 @@ final class Executions {
     /// All calls that run or wait.
     List<Execution> all() {
         List<Execution> all = new ArrayList<>(local.all());
-        Stream.of(
-                        gate.waiting(),
-                        processors.waitingCalls(),
-                        reservations.waiting(Integer.MAX_VALUE),
-                        keyedOutcomes.waiting())
+        Stream.of(queue.read(CallQueue::waitingCalls), keyedOutcomes.waiting())
                 .flatMap(List::stream)
                 .filter(LocalExecution.class::isInstance)
                 .forEach(all::add);
@@ -169,9 +159,9 @@ final class Executions {
     }
 
     /// Whether no call runs or waits, apart from the given one. While a call moves from the queue to its thread,
-    /// it is in no table, but the gate counts it.
+    /// it is in no table, but it has a slot.
     boolean isIdle(@Nullable Execution but) {
-        if (gate.aside() != 0 || gate.queued() != 0 || gate.running() > (but == null || but.ungated ? 0 : 1)) {
+        if (queue.waiting() != 0 || queue.slots().taken() > (but == null || but.ungated ? 0 : 1)) {
             return false;
         }
         return but == null ? all().isEmpty() : all().stream().allMatch(but::equals);
@@ -194,13 +184,13 @@ final class Executions {
 
     // ---- reports to callers
 
-    /// Reports to callers which of their calls have started, their progress, and free slots.
+    /// Reports to callers which of their calls have started, and their progress.
     void tellNews() {
         try {
             for (CalleeSession session : sessions) {
                 session.tellNews();
             }
-            offers.tell(sessions);
+
         } catch (RuntimeException e) {
             LOG.warn("node {} could not send news to its callers", node, e);
         }
@@ -229,7 +219,7 @@ final class Executions {
         }
     }
 
-    /// Gives back calls that wait here for a slot, for resources, or for PROCEED.
+    /// Gives back calls that wait here.
     ///
     /// @return the number of these calls
     int giveBack(Predicate<Execution> which, Failure why) {

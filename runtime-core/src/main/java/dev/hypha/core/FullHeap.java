@@ -2,9 +2,8 @@ package dev.hypha.core;
 
 import dev.hypha.CallFailedException;
 import dev.hypha.ThrowableData;
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
+import dev.hypha.core.internal.scheduling.FunctionLimits;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
-import dev.hypha.core.internal.scheduling.ProcessorQueue;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /// Halves the number of calls that run at once when the heap was full. That holds for all functions that ran, because
-/// the error hits any thread. Used under the lock of the [Processors].
+/// the error hits any thread. Used under the lock of the [NodeQueue].
 final class FullHeap {
     private static final Logger LOG = NodeLog.of(FullHeap.class);
     private static final long WARNING_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -39,7 +38,7 @@ final class FullHeap {
                         && thrown.cause().filter(FullHeap::isCauseOf).isPresent());
     }
 
-    void halve(Execution failed, ProcessorQueue<Execution> queue, long now) {
+    void halve(Execution failed, FunctionLimits<Execution> all, long now) {
         if (failed.sawFullHeap) {
             return; // the limits are already halved for the calls that ran with this one
         }
@@ -54,15 +53,6 @@ final class FullHeap {
         if (running.size() <= 1) {
             return; // fewer calls would not have helped
         }
-        for (Execution each : running) {
-            if (each.turn == null && each.isInFunction()) {
-                ConcurrencyLimit.Turn turn = queue.countRunning(each.profile(), now);
-                each.turn = turn;
-                if (!each.isInFunction()) { // read after the write, so that this thread or the call's ends the turn
-                    turn.end(now);
-                }
-            }
-        }
         Map<FunctionProfile, List<Execution>> functions =
                 running.stream().collect(Collectors.groupingBy(Execution::profile));
         functions
@@ -75,7 +65,8 @@ final class FullHeap {
         Map<String, Integer> limits = new TreeMap<>();
         functions.forEach((function, calls) -> limits.put(
                 calls.getFirst().function().name(),
-                queue.heapWasFull(function, calls.size(), function.equals(failed.profile()), now)));
+                all.heapWasFull(function, calls.size(), function.equals(failed.profile()), now)));
+        running.forEach(each -> each.ticketWhileInFunction().ifPresent(ticket -> all.grant(ticket, now)));
         if (now - silentUntilNanos >= 0) {
             silentUntilNanos = now + WARNING_PAUSE_NANOS;
             LOG.warn(

@@ -1,14 +1,12 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
+import dev.hypha.core.internal.scheduling.CallQueue;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
-import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.core.internal.scheduling.Obstacle;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// A limit that a node has found for the concurrent calls of a function, and for which calls wait.
 ///
@@ -24,19 +22,17 @@ public record FunctionLimit(String function, int calls, String reason, int waiti
         return calls + " at once: " + reason;
     }
 
-    /// The limit that holds back a call in the queue of the [Processors]; empty if it lacks a processor.
-    static Optional<ConcurrencyLimit.Reached> holding(Execution waiting) {
-        @Nullable Ticket<Execution> ticket = waiting.ticket;
-        return ticket == null ? Optional.empty() : waiting.profile().limit().reachedBy(ticket);
-    }
-
-    static List<FunctionLimit> of(Processors processors) {
+    static List<FunctionLimit> of(NodeQueue queue) {
         Map<FunctionProfile, FunctionLimit> limits = new HashMap<>();
-        for (Execution each : processors.waitingCalls()) {
-            holding(each)
+        for (CallQueue.Backlog<Execution> each : queue.read(CallQueue::backlogs)) {
+            Execution first = each.first();
+            first.profile()
+                    .limit()
+                    .current()
+                    .filter(_ -> each.obstacle() == Obstacle.FUNCTION_LIMIT)
                     .ifPresent(limit -> limits.merge(
-                            each.profile(),
-                            new FunctionLimit(each.function().name(), limit.calls(), limit.reason(), 1),
+                            first.profile(),
+                            new FunctionLimit(first.function().name(), limit.calls(), limit.reason(), each.calls()),
                             FunctionLimit::plus));
         }
         return limits.values().stream()

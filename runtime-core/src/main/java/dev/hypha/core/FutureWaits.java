@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Lends out the slots of calls that wait for their children through futures that are not Hypha's, such as
 /// `CompletableFuture.allOf`. Nothing reports such a wait, so this looks at the threads of the calls that have used
-/// `asStage`, while other calls wait for a slot.
+/// `asStage`, while other calls wait in the queue.
 final class FutureWaits {
     /// What a thread parks on in `CompletableFuture.get` and `join`.
     private static final String BLOCKER = "java.util.concurrent.CompletableFuture$Signaller";
@@ -30,7 +30,7 @@ final class FutureWaits {
 
     /// Called every tick.
     void look() {
-        boolean isNeeded = node.executions().gate().queued() > 0;
+        boolean isNeeded = node.executions().queue().waiting() > 0;
         watched.removeIf(each -> {
             if (lent.contains(each)) {
                 if (each.hasEnded() || !waitsForChildren(each)) {

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.scheduling.CallQueue;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.internal.ManagedConnection;
 import java.util.Map;
@@ -31,12 +32,11 @@ final class Holdings {
 
     private void ofCallee(Executions executions) {
         add("executions", executions.all().size());
-        add("slots", executions.gate().running());
-        add("calls that wait for a slot", executions.gate().queued());
-        add("calls that wait for a processor", executions.gate().aside());
-        add("calls that wait for resources", executions.reservations().queued());
-        add("holders of resources", executions.reservations().holders());
-        add("processors", executions.processors().isIdle() ? 0 : 1);
+        NodeQueue queue = executions.queue();
+        add("slots", queue.slots().taken());
+        add("calls that wait", queue.waiting());
+        add("resources", queue.read(it -> it.resources().inUse()));
+        add("processors", queue.read(CallQueue::isIdle) ? 0 : 1);
         add("bytes of memory", executions.memory().held());
         add("running keys", executions.keys().running());
         for (CalleeSession session : executions.sessions()) {

@@ -4,7 +4,6 @@ import dev.hypha.Call;
 import dev.hypha.Cancellation;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.bridge.StoredRun;
-import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.security.Identity;
@@ -37,10 +36,6 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
     void dispatch() {
         if (node.dispatcher().attempts().runHere(this) != null) {
             fail(new Failure.NotStarted("node " + node.id() + " has unloaded the unit"));
-        }
-        if (target() instanceof LocalExecution here
-                && (here.state().waitsFor(Wait.SLOT) || here.state().waitsFor(Wait.RESOURCES))) {
-            returnToStore(here);
         }
     }
 

@@ -185,7 +185,7 @@ final class IncomingCalls {
         execution.startDeadline();
         boolean mayRunInline = isSmall
                 && function.runsInline()
-                && !node.executions().held().isHolding()
+                && !node.executions().queue().holdsOthers()
                 && node.evictions().allow(options.demands());
         execution.ungated |= mayRunInline; // it would need no slot on the event loop either
         Admission admission = node.executions().admission();
@@ -201,9 +201,9 @@ final class IncomingCalls {
                     batch.add(execution);
                 }
             }
-            case WAIT -> session.queued(execution);
+
             case FULL -> Endings.fail(execution, node.full());
-            case SETTLED -> {}
+            case TAKEN -> {}
         }
     }
 

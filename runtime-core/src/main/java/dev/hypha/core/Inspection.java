@@ -222,7 +222,7 @@ public final class Inspection {
     ///
     /// @return ordered by function
     public List<FunctionLimit> limits() {
-        return FunctionLimit.of(node.executions().processors());
+        return FunctionLimit.of(node.executions().queue());
     }
 
     /// Whether abandoned calls hold all processors, or a full heap has left a class unusable. Unlike [#processors],

@@ -31,11 +31,9 @@ final class Invocation {
         try {
             if (call.function().declaredOptions().hasPooledThreads()) {
                 PooledInvocation.start(call);
-            } else if (call.node.executions().processors().admits(call)) {
+            } else if (call.node.executions().admission().confirm(call)) {
                 runHere(call);
             }
-        } catch (CallRefusedException e) {
-            Endings.fail(call, e.failure());
         } catch (RuntimeException | Error e) {
             Endings.broke(call, e);
         }

@@ -20,6 +20,8 @@ final class JvmReadings {
     private static final List<String> WAITING_CLASSES =
             List.of("java.io.", "java.net.", "sun.nio.", "java.lang.Process");
 
+    private static final List<String> NETWORK_CLASSES = List.of("java.net.", "sun.nio.ch.", "jdk.internal.net.");
+
     private volatile @Nullable VirtualThreadSchedulerMXBean scheduler;
     private volatile @Nullable ThreadMXBean threads;
     private volatile Map<String, Thread> carriers = Map.of();
@@ -59,6 +61,11 @@ final class JvmReadings {
     boolean waitsForProgram(Thread thread) {
         return Arrays.stream(thread.getStackTrace())
                 .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Process"));
+    }
+
+    boolean waitsForNetwork(Thread thread) {
+        return Arrays.stream(thread.getStackTrace())
+                .anyMatch(frame -> NETWORK_CLASSES.stream().anyMatch(frame.getClassName()::startsWith));
     }
 
     /// Whether a thread uses a processor, or would if it got one.

@@ -112,7 +112,7 @@ final class LibraryBridge implements NodeBridge {
 
     @Override
     public void slowStart(boolean enabled) {
-        node.executions().processors().slowStart(enabled);
+        node.executions().queue().change((queue, _) -> queue.limits().slowStart(enabled));
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.inspection.Listeners;
+import dev.hypha.core.internal.scheduling.Needs;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.placement.Placer;
 import dev.hypha.security.Identity;
@@ -66,21 +67,21 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public int room(FunctionDescriptor<?, ?> function, Placement placement) {
-        Executions executions = node.executions();
+        NodeQueue queue = node.executions().queue();
         Map<String, Long> resources = placement.rules().resources();
-        if (executions.held().isHolding()
+        if (queue.holdsOthers()
                 || node.departure().isRetired()
                 || node.refusalToStart(function, true) != null
                 || !admits(placement)
-                || !executions.hasRoom(resources)) {
+                || !queue.hasRoom(resources)) {
             return 0;
         }
-        int declared = Processors.declaredIn(resources);
-        int slots =
-                resources.size() == Math.min(declared, 1) ? executions.gate().free() : 1;
+
         BoundFunctions.@Nullable Entry entry =
                 node.units().of(function).functions().get(function.id());
-        return entry == null ? slots : Math.min(slots, executions.processors().roomToPull(entry.profile(), resources));
+        return entry == null
+                ? queue.slots().free()
+                : queue.read(it -> it.roomToPull(entry.profile(), Needs.of(resources), System.nanoTime()));
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The [Readings] of a node. Those that take time are made between two adjustments, outside the lock of the
-/// [Processors]. Used by the thread of the timers, except for [#usedHeap].
+/// [NodeQueue]. Used by the thread of the timers, except for [#usedHeap].
 final class LimitReadings implements Readings {
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(80);
 
@@ -75,13 +75,23 @@ final class LimitReadings implements Readings {
     }
 
     @Override
-    public boolean shareBlocker(FunctionProfile function) {
+    public Blocker blockerOf(FunctionProfile function) {
+        List<Execution> calls = running(function::equals);
         Set<@Nullable Object> blockers = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Execution each : running(function::equals)) {
-            @Nullable Thread thread = each.thread();
-            blockers.add(thread == null ? null : LockSupport.getBlocker(thread));
+        calls.forEach(
+                each -> blockers.add(each.thread() instanceof Thread thread ? LockSupport.getBlocker(thread) : null));
+        if (blockers.size() == 1 && !blockers.contains(null)) {
+            return Blocker.SHARED;
         }
-        return blockers.size() == 1 && !blockers.contains(null);
+        return newestFirst(calls).reversed().stream().limit(STACKS).anyMatch(this::needsNoOtherCall)
+                ? Blocker.OUTSIDE
+                : Blocker.UNKNOWN;
+    }
+
+    private boolean needsNoOtherCall(Execution call) {
+        return Sampling.isComputing(call)
+                || waitsForProgram(call)
+                || (call.thread() instanceof Thread thread && JvmReadings.OF_THIS_JVM.waitsForNetwork(thread));
     }
 
     /// Finds out which of some functions wait for programs, and whether more fit, unless that was just done.
@@ -126,10 +136,11 @@ final class LimitReadings implements Readings {
         // First, because later calls have no program in the reading.
         List<Execution> calls = newestFirst(running(withPrograms::containsKey));
         ProgramLoad load = children.read();
+        calls.forEach(call -> node.programs().runningOf(call).forEach(child -> owners.started(child, call)));
         owners.update(
                 load.programs().stream().map(ProgramLoad.Program::child).collect(Collectors.toCollection(TreeSet::new)),
                 calls,
-                LimitReadings::waitsForProgram);
+                this::waitsForProgram);
         for (FunctionProfile function : functions) {
             LongPredicate mayBeOwn = child -> owners.of(child)
                     .map(call -> call.profile().equals(function))
@@ -141,7 +152,7 @@ final class LimitReadings implements Readings {
     private List<Execution> running(Predicate<FunctionProfile> functions) {
         List<Execution> calls = new ArrayList<>();
         node.executions().forEachAdmitted(call -> {
-            if (call.turn != null && call.isInFunction() && functions.test(call.profile())) {
+            if (call.turn() != null && call.isInFunction() && functions.test(call.profile())) {
                 calls.add(call);
             }
         });
@@ -151,7 +162,7 @@ final class LimitReadings implements Readings {
     private static List<Execution> newestFirst(List<Execution> calls) {
         Map<Execution, Long> began = new HashMap<>();
         for (Execution each : calls) {
-            ConcurrencyLimit.@Nullable Turn turn = each.turn;
+            ConcurrencyLimit.@Nullable Turn turn = each.turn();
             if (turn != null) {
                 began.put(each, turn.beganNanos());
             }
@@ -163,8 +174,9 @@ final class LimitReadings implements Readings {
                 .reversed();
     }
 
-    private static boolean waitsForProgram(Execution call) {
-        @Nullable Thread thread = call.thread();
-        return thread != null && JvmReadings.OF_THIS_JVM.waitsForProgram(thread);
+    /// The stack is a guess, for programs that were not started through the call.
+    private boolean waitsForProgram(Execution call) {
+        return !node.programs().runningOf(call).isEmpty()
+                || (call.thread() instanceof Thread thread && JvmReadings.OF_THIS_JVM.waitsForProgram(thread));
     }
 }

@@ -14,7 +14,7 @@ import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
-import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.core.internal.scheduling.Caller;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.WireWriter;
 import java.time.Duration;
@@ -109,28 +109,23 @@ final class LocalExecution extends Execution {
     }
 
     @Override
-    public Demands demands() {
+    Demands demands() {
         return Demands.of(spawned.call().placement());
     }
 
     @Override
-    Ticket.Terms terms() {
-        return new Ticket.Terms(node.id(), priority(), sequence(), declaredProcessors(), spawned instanceof HostedCall);
+    Caller queuedBy() {
+        NodeQueue queue = node.executions().queue();
+        return spawned instanceof HostedCall ? queue.store : queue.own;
     }
 
-    @Override
-    void reportWaitForProcessor() {
+    /// Lets the call leave for another node, because it waits here.
+    void reportQueued(boolean isFull) {
         if (spawned instanceof HostedCall<?> hosted) {
             hosted.returnToStore(this);
-        } else if (state().waitsFor(Wait.PROCESSOR)) {
-            node.balancing().queued(spawned, null);
+        } else if (state().waitsFor(Wait.QUEUE)) {
+            node.balancing().queued(spawned, null, isFull);
         }
-    }
-
-    @Override
-    void askForConsent() {
-        node.balancing().stopsWaiting(spawned);
-        node.executions().processors().consented(this);
     }
 
     @Override
@@ -223,7 +218,7 @@ final class LocalExecution extends Execution {
     }
 
     @Override
-    public int priority() {
+    int priority() {
         return spawned.priority();
     }
 

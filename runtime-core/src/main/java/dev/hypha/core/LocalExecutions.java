@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /// The running calls that this node has spawned itself. An array holds them, indexed by the low bits of their
 /// numbers, and a set holds the few whose place is taken. Adding and removing a call costs one compare-and-set each.
-/// The [Gate] and the [Processors] hold those that wait.
+/// The [NodeQueue] holds those that wait.
 final class LocalExecutions {
     private static final int SIZE_MAX = 64 * 1024;
 

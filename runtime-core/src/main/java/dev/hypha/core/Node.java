@@ -101,12 +101,12 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     /// Lets calls of other nodes wait until [#acceptCalls]. Must be called before the node listens.
     public void holdCalls() {
-        parts.executions().held().begin();
+        parts.executions().queue().holdOthers(true);
     }
 
     /// Starts the calls that wait because of [#holdCalls], and later ones as usual.
     public void acceptCalls() {
-        parts.executions().admission().acceptHeld();
+        parts.executions().queue().holdOthers(false);
     }
 
     private static Node start(NodeSpec spec, boolean unready) {
@@ -134,7 +134,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.executions().processors().tick();
         parts.balancing().tick();
         parts.dispatcher().unsent().tick();
-        parts.peers().moves().turn();
+
         parts.peers().undecided().look();
         parts.futureWaits().look();
     }
@@ -482,7 +482,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @return the number of running and waiting calls, in thousandths of the number that may run at the
     ///     same time
     public int loadPerMille() {
-        long busy = parts.executions().gate().load();
+        long busy = parts.executions().queue().load();
         return (int) Math.min(Integer.MAX_VALUE, busy * 1000 / spec.options().concurrency());
     }
 

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.inspection.MeasuredCodec;
+import dev.hypha.core.internal.scheduling.Obstacle;
 import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.ServiceMetrics;
 import java.time.Duration;
@@ -61,14 +62,12 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public int running() {
-        return node.executions().gate().running();
+        return node.executions().queue().slots().taken();
     }
 
     @Override
     public int queued() {
-        return node.executions().gate().queued()
-                + node.executions().reservations().queued()
-                + node.executions().processors().waiting();
+        return node.executions().queue().waiting();
     }
 
     @Override
@@ -88,11 +87,7 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public int waitingForProcessor() {
-        Processors processors = node.executions().processors();
-        int limited = FunctionLimit.of(processors).stream()
-                .mapToInt(FunctionLimit::waiting)
-                .sum();
-        return Math.max(0, processors.waiting() - limited);
+        return node.executions().queue().waitingFor(Obstacle.PROCESSOR);
     }
 
     @Override

@@ -121,9 +121,11 @@ final class OutgoingCalls {
 
     /// The first calls of each kind that wait here, because the callee has enough of them.
     List<SpawnedCall<?>> heldBack(int ofEachKind) {
-        return heldBack.first(ofEachKind).stream()
-                .<SpawnedCall<?>>map(each -> (SpawnedCall<?>) each)
-                .toList();
+        return !heldBack.isHolding()
+                ? List.of()
+                : heldBack.first(ofEachKind).stream()
+                        .<SpawnedCall<?>>map(each -> (SpawnedCall<?>) each)
+                        .toList();
     }
 
     /// Estimates how many calls of which kinds are placed here, and not written. The connection's queue cannot be read,
@@ -139,10 +141,12 @@ final class OutgoingCalls {
     }
 
     /// Places such a call again, unless it has left meanwhile.
-    void takeBackHeld(SpawnedCall<?> call) {
-        if (heldBack.remove(kindOf(call), call)) {
+    boolean takeBackHeld(SpawnedCall<?> call) {
+        boolean wasHeld = heldBack.remove(kindOf(call), call);
+        if (wasHeld) {
             call.attemptFailed(FailedAttempt.TAKEN_BACK, link);
         }
+        return wasHeld;
     }
 
     void cancel(long callId, int flags) {
@@ -238,14 +242,10 @@ final class OutgoingCalls {
         if (call == null) {
             return;
         }
-        if ((flags & ControlFlags.QUEUED_FOR_PROCESSOR) == 0) {
-            if ((flags & ControlFlags.QUEUED_AGAIN) == 0
-                    ? call.wins(Event.QUEUE, link)
-                    : call.wins(Event.QUEUE_AGAIN, link)) {
-                node.peers().moves().queuedThere(call, link);
-            }
-        } else if (call.wins(Event.QUEUE_AGAIN, link)) {
-            node.balancing().queued(call, link);
+        boolean returnsConsent = (flags & (ControlFlags.QUEUED_FOR_PROCESSOR | ControlFlags.QUEUED_AGAIN)) != 0;
+        if (call.wins(returnsConsent ? Event.QUEUE_AGAIN : Event.QUEUE, link)
+                || CallerState.phase(call.state()) == CallerState.Phase.QUEUED) {
+            node.balancing().queued(call, link, (flags & ControlFlags.QUEUED_FOR_PROCESSOR) == 0);
         }
     }
 

@@ -27,14 +27,12 @@ public final class Peers {
     private final Set<Peer> retired = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, Verdict> verdicts = new ConcurrentHashMap<>();
     private final Destinations destinations;
-    private final Moves moves;
     private final Witnesses witnesses;
     private final UndecidedCalls undecided;
 
     Peers(NodeParts node) {
         this.node = node;
         this.destinations = new Destinations(node, this::current);
-        this.moves = new Moves(node.id(), node.executions(), destinations, this::linkList);
         this.witnesses = new Witnesses(destinations);
         this.undecided = new UndecidedCalls(node);
     }
@@ -201,11 +199,6 @@ public final class Peers {
         }
         UnitOffers units = link == null ? UnitOffers.UNKNOWN : link.callee().units();
         return new Destination(peer.info(link), link, verdict != null, peer.abilities(link), units, node.executions());
-    }
-
-    /// Takes back calls that wait while another node has room.
-    Moves moves() {
-        return moves;
     }
 
     Witnesses witnesses() {

@@ -25,7 +25,7 @@ final class PooledInvocation {
 
     private PooledInvocation(Execution call) {
         this.call = call;
-        // Before it asks for a processor, since no carriers limit a first batch.
+
         this.uncount = call.node.executions().processors().countDelegation(call.profile());
     }
 
@@ -34,7 +34,7 @@ final class PooledInvocation {
         PooledInvocation invocation = new PooledInvocation(call);
         boolean isHandedOver = false;
         try {
-            if (call.node.executions().processors().admits(call)) {
+            if (call.node.executions().admission().confirm(call)) {
                 call.node.pools().borrow(call).execute(invocation.invoking);
                 isHandedOver = true;
             }
@@ -63,7 +63,7 @@ final class PooledInvocation {
                 Sampling.makeRoom(call);
                 endsHere = call.manyFollow && Invocation.isResult(returned) && call.canReportAtOnce();
                 if (call.manyFollow && !endsHere) {
-                    call.node.executions().processors().leave(call);
+                    call.node.executions().queue().advance();
                 }
             }
         } catch (RuntimeException | Error e) {

@@ -1,6 +1,6 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.scheduling.Obstacle;
 import java.util.Optional;
 
 /// Whether a call uses a processor at one moment. Calls that wait for a slot, for resources, for a node or for a
@@ -14,11 +14,14 @@ public enum ProcessorUse {
     WAITS_FOR_PROCESSOR;
 
     static Optional<ProcessorUse> of(Execution execution) {
-        if (execution.state().waitsFor(Wait.PROCESSOR)) {
-            return FunctionLimit.holding(execution).isPresent() ? Optional.empty() : Optional.of(WAITS_FOR_PROCESSOR);
-        }
         if (!execution.isStarted()) {
-            return Optional.empty();
+            return execution
+                    .node
+                    .executions()
+                    .queue()
+                    .obstacleOf(execution)
+                    .filter(Obstacle.PROCESSOR::equals)
+                    .map(_ -> WAITS_FOR_PROCESSOR);
         }
         return Optional.of(!execution.isBlocked() && Sampling.isComputing(execution) ? COMPUTES : WAITS_BY_ITSELF);
     }

@@ -49,6 +49,11 @@ final class Programs {
         var unusedTimer = timers.afterMillis(millis, () -> Thread.startVirtualThread(look));
     }
 
+    /// The process ids of the programs that a call has started, and that still run.
+    List<Long> runningOf(Execution call) {
+        return running.get(call) instanceof ProcessTrees trees ? trees.running() : List.of();
+    }
+
     /// Kills the programs of a call that was asked to stop, without waiting. An interrupt does not end a read of
     /// their output.
     void stop(Execution call) {

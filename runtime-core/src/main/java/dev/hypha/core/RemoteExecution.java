@@ -20,7 +20,7 @@ import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
-import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.core.internal.scheduling.Caller;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ProcessFunction;
@@ -73,9 +73,8 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     /// Whether it is in the [CallNews].
     volatile boolean hasNews;
 
-    // What the caller was told, for the StartConsent.
-    volatile boolean waitTold;
-    boolean startTold;
+    // For the StartConsent. Null at first, as an initial value would cost each call a fence.
+    volatile StartConsent.@Nullable Belief believed;
     boolean seenRunning;
 
     private boolean warned;
@@ -271,28 +270,18 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     }
 
     @Override
-    Ticket.Terms terms() {
-        return new Ticket.Terms(session, priority(), sequence, declaredProcessors(), false);
+    Caller queuedBy() {
+        return adopted ? node.executions().queue().own : session.consent.caller;
     }
 
-    @Override
-    void reportWaitForProcessor() {
-        StartConsent.returnForProcessor(this);
+    StartConsent.Belief belief() {
+        return Objects.requireNonNullElse(believed, StartConsent.Belief.SENT);
     }
 
-    @Override
-    public boolean keepsSlot() {
-        return !session.knows(Features.PROCESSORS);
-    }
-
-    @Override
-    void reportWaitForSlot() {
-        StartConsent.returnForSlot(this);
-    }
-
-    @Override
-    void askForConsent() {
-        StartConsent.askForProcessor(this);
+    /// Whether its caller may take it for queued, so that it must not start without PROCEED.
+    boolean awaitsConsent() {
+        StartConsent.Belief now = belief();
+        return !adopted && (now == StartConsent.Belief.QUEUED || now == StartConsent.Belief.ASKED);
     }
 
     /// Sends the progress and the checkpoint that the caller lacks.
@@ -407,7 +396,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     }
 
     @Override
-    public int priority() {
+    int priority() {
         return options.priority();
     }
 
@@ -417,7 +406,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     }
 
     @Override
-    public Demands demands() {
+    Demands demands() {
         return demands;
     }
 

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.callee.Reservations;
+import dev.hypha.core.internal.scheduling.CallQueue;
+import dev.hypha.core.internal.scheduling.Obstacle;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.HashMap;
@@ -11,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// Finds resources whose holders wait for calls that need them. Neither can go on, and nothing else would show it. If
-/// smaller needs fit, it lets them overtake; otherwise it warns. Runs on the thread of the timers.
+/// Warns of resources whose holders wait for calls that need them. Neither can go on, and nothing else would show it.
+/// Runs on the thread of the timers.
 final class ResourceWatch {
     private static final Logger LOG = NodeLog.of(ResourceWatch.class);
     static final long PERIOD_MILLIS = 2_000;
@@ -34,12 +35,17 @@ final class ResourceWatch {
     }
 
     void look() {
-        Reservations<Execution> reservations = node.executions().reservations();
-        Map<String, Execution> nextInLine = reservations.nextInLine();
+        NodeQueue queue = node.executions().queue();
+        Map<String, Execution> nextInLine = new HashMap<>();
+        for (CallQueue.Backlog<Execution> each : queue.read(CallQueue::backlogs)) {
+            if (each.obstacle() == Obstacle.RESOURCES) {
+                each.first().demands().resources().keySet().forEach(name -> nextInLine.putIfAbsent(name, each.first()));
+            }
+        }
         reported.retainAll(nextInLine.values());
         Map<Standstill, Integer> now = new HashMap<>();
         nextInLine.forEach((name, next) -> {
-            List<Execution> holders = reservations.holders(name);
+            List<Execution> holders = queue.read(it -> it.resources().holders(name));
             if (!holders.isEmpty() && holders.stream().allMatch(Execution::isBlocked)) {
                 Standstill found = new Standstill(name, holders, next);
                 now.put(found, checks.getOrDefault(found, 0) + 1);
@@ -48,7 +54,8 @@ final class ResourceWatch {
         checks = now;
         now.forEach((standstill, count) -> {
             boolean isNeed = NeedResources.isNeed(standstill.resource);
-            if (count == 1 || (isNeed && reservations.letOvertake(standstill.resource))) {
+            if (count <= (isNeed ? 2 : 1)) { // the queue first lets smaller needs overtake
+
                 return;
             }
             if ((isStuck(standstill) || (isNeed && count >= CHECKS_WITHOUT_PROOF)) && reported.add(standstill.next)) {

@@ -2,7 +2,6 @@ package dev.hypha.core;
 
 import dev.hypha.core.internal.callee.PooledThread;
 import dev.hypha.core.internal.scheduling.Activity;
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Ticket;
 import java.util.Optional;
@@ -22,10 +21,7 @@ final class Sampling {
         if (held != null) {
             held.begins(System.nanoTime());
         }
-        ConcurrencyLimit.@Nullable Turn turn = call.turn;
-        if (turn != null) {
-            turn.begin(System.nanoTime());
-        } else if (!call.ungated) {
+        if (call.turn() == null && !call.ungated) {
             FunctionProfile function = call.profile();
             if (!function.isBackground() && function.limit().countsQuickCall(call.sequence())) {
                 call.countAsQuick(function.limit());
@@ -45,16 +41,15 @@ final class Sampling {
     static void makeRoom(Execution call) {
         endsOwnWork(call);
         if (call.ticket != null) { // before the outcome, which may bring the next call
-            call.manyFollow = call.node.executions().processors().ended(call);
+            call.node.executions().queue().functionEnded(call);
         }
     }
 
     /// Called when the function has ended, or waits for other calls. From then on it does not count for its limit.
     static void endsOwnWork(Execution call) {
         call.uncountAsQuick();
-        if (call.turn != null) {
-            call.node.executions().processors().endTurn(call);
-        } else if (!call.ungated
+        if (call.turn() == null
+                && !call.ungated
                 && !call.hasEndedOwnWork
                 && call.runMillis() >= SLOW_MILLIS
                 && !call.profile().isBackground()) {

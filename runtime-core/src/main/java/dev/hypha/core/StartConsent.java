@@ -1,105 +1,112 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.frames.CallRanges;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.IdRing;
+import dev.hypha.core.internal.frames.RoomFrame;
+import dev.hypha.core.internal.scheduling.Caller;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameType;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
-/// The callee's side of the exchange before a call starts that its caller takes for queued: STARTED, then PROCEED.
+/// Turns what the queue decides about the consents of one caller into frames: QUEUED, STARTED, PROCEED and ROOM. Only
+/// this class knows what older callers lack. Used by the thread that performs the [QueueEffects], unless a method says
+/// otherwise.
 final class StartConsent {
-    private StartConsent() {}
+    /// What the caller believes of a call.
+    enum Belief {
+        SENT,
+        QUEUED,
+        ASKED,
+        STARTED
+    }
 
-    /// Reports to the caller that a call has its slot. It starts when PROCEED arrives.
-    static void ask(RemoteExecution call) {
-        CalleeSession session = call.session();
-        call.state().waitFor(Wait.PROCEED);
-        if (session.isClosed() && !call.adopted && !call.isStopping()) {
-            // Not on this thread: the slot goes to the next call, and it would nest once for each call of the queue.
-            Thread.startVirtualThread(call.detached() ? () -> session.orphans().add(call) : call::cancel);
-        } else if (call.node.executions().admission().checkWaiting(call)) {
-            if (call.adopted) {
-                proceed(call);
-            } else {
-                send(call, FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED);
-            }
+    private final CalleeSession session;
+    private final NodeQueue queue;
+    private final CallRanges frames;
+
+    /// Whether the caller knows busy nodes, and lets a call wait again after its PROCEED.
+    private final boolean takesConsentsBack;
+
+    final Caller caller;
+
+    StartConsent(CalleeSession session, NodeQueue queue) {
+        this.session = session;
+        this.queue = queue;
+        this.frames = new CallRanges(session.connection());
+        this.takesConsentsBack = session.knows(Features.PROCESSORS);
+        this.caller = new Caller(this, takesConsentsBack ? Caller.Kind.PEER : Caller.Kind.OLDER_PEER);
+    }
+
+    void reportQueued(RemoteExecution call, boolean isFull) {
+        boolean isFirst = call.belief() == Belief.SENT;
+        if (!session.isClosed() && (takesConsentsBack || (isFull && isFirst))) {
+            call.believed = Belief.QUEUED;
+            send(
+                    call,
+                    FrameType.QUEUED,
+                    !isFull ? ControlFlags.QUEUED_FOR_PROCESSOR : isFirst ? 0 : ControlFlags.QUEUED_AGAIN);
         }
     }
 
-    /// Starts the call, because the caller has recorded the start.
-    static void proceed(RemoteExecution call) {
-        if (call.state().leave(Wait.PROCEED)) {
-            call.startTold = true;
-            call.node.executions().admission().startThread(call);
-        } else if (call.state().waitsFor(Wait.PROCESSOR)) {
-            call.startTold = true;
-            call.node.executions().processors().consented(call);
-        }
-    }
-
-    /// The same for a range of calls. Those that wait for a processor change its queue once.
-    static void proceed(NodeParts node, IdRing<RemoteExecution> calls, long first, int count) {
-        List<Execution> forProcessor = new ArrayList<>(count);
-        for (int each = 0; each < count; each++) {
-            @Nullable RemoteExecution call = calls.get(first + each);
-            if (call != null && call.state().waitsFor(Wait.PROCESSOR)) {
-                call.startTold = true;
-                forProcessor.add(call);
-            } else if (call != null) {
-                proceed(call);
-            }
-        }
-        if (!forProcessor.isEmpty()) {
-            node.executions().processors().consented(forProcessor);
-        }
-    }
-
-    static void returnForProcessor(RemoteExecution call) {
-        call.waitTold =
-                call.session().knows(Features.PROCESSORS) && !call.session().isClosed();
-        if (call.waitTold) {
-            sendWithOthers(call, FrameType.QUEUED, ControlFlags.QUEUED_FOR_PROCESSOR);
-        }
-    }
-
-    static void returnForSlot(RemoteExecution call) {
-        if (!call.session().isClosed()) {
-            call.session().queued(call, ControlFlags.QUEUED_AGAIN);
-        } else if (call.detached()) {
-            call.adopted = true; // its caller took it for started
-        }
-    }
-
-    static void askForProcessor(RemoteExecution call) {
-        if (!call.waitTold) {
-            call.node.executions().processors().consented(call);
-        } else if (!call.session().isClosed()) {
-            sendWithOthers(call, FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED);
+    void ask(RemoteExecution call) {
+        if (!call.awaitsConsent()) {
+            queue.consented(List.of(call)); // its caller was not told that it waits
+        } else if (!session.isClosed()) {
+            call.believed = Belief.ASKED;
+            send(call, FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED);
         } else if (call.detached()) { // the end of the session cancels the others
-            call.session().orphans().add(call);
+            session.orphans().add(call);
         }
     }
 
-    /// Reports the start of a call that has needed no consent, unless it ends very soon. Called periodically.
-    static void tellRunning(RemoteExecution call) {
-        if (call.isStarted() && !call.hasEnded() && !call.startTold) {
-            call.startTold = call.seenRunning;
-            call.seenRunning = true;
-            if (call.startTold) {
-                send(call, FrameType.STARTED, 0);
+    /// Takes a PROCEED for a range of calls, on the event loop.
+    void proceed(IdRing<RemoteExecution> calls, long first, int count) {
+        List<RemoteExecution> asked = new ArrayList<>(count);
+        for (int each = 0; each < count; each++) {
+            if (calls.get(first + each) instanceof RemoteExecution call && call.belief() == Belief.ASKED) {
+                call.believed = Belief.STARTED;
+                asked.add(call);
             }
         }
+        queue.consented(asked);
     }
 
-    private static void send(RemoteExecution call, byte type, int flags) {
-        call.session().connection().send(new ControlFrame(type, flags, call.callId()));
+    void offerProcessor() {
+        if (takesConsentsBack) {
+            frames.finish();
+            session.connection().send(new ControlFrame(FrameType.ROOM, ControlFlags.ROOM_PROCESSOR, 0));
+        }
     }
 
-    private static void sendWithOthers(RemoteExecution call, byte type, int flags) {
-        call.session().reports.add(new ControlFrame(type, flags, call.callId(), true));
+    void offerRoom(Map<String, Long> resources) {
+        if (session.knows(Features.OFFERS)) {
+            frames.finish();
+            session.connection().send(new RoomFrame(resources));
+        }
+    }
+
+    private void send(RemoteExecution call, byte type, int flags) {
+        frames.add(new ControlFrame(type, flags, call.callId(), true));
+    }
+
+    /// Writes the frames, which share one write.
+    void flush() {
+        frames.finish();
+        session.flush();
+    }
+
+    /// Reports the start of a call that has needed no consent, unless it ends very soon. Called by the timers.
+    static void tellRunning(RemoteExecution call) {
+        if (call.isStarted() && !call.hasEnded() && call.belief() == Belief.SENT) {
+            if (call.seenRunning) {
+                call.believed = Belief.STARTED;
+                call.session().connection().send(new ControlFrame(FrameType.STARTED, 0, call.callId()));
+            }
+            call.seenRunning = true;
+        }
     }
 }

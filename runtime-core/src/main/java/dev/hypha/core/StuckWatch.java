@@ -43,7 +43,7 @@ final class StuckWatch {
         reportUnusableClass();
         int held = 0;
         for (Execution each : computing) {
-            held += Math.max(1, each.declaredProcessors());
+            held += Math.max(1, each.needs().processors());
         }
         boolean holdAll = held >= processors;
         if (holdAll || !stuck) {

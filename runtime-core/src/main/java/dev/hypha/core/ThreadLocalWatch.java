@@ -43,7 +43,7 @@ final class ThreadLocalWatch {
 
     void look() {
         visited = Math.max(0, visited - CALLS_PER_LOOK);
-        if (visited > 0 || node.executions().gate().running() == 0) {
+        if (visited > 0 || node.executions().queue().slots().taken() == 0) {
             return;
         }
         List<Execution> running = new ArrayList<>();

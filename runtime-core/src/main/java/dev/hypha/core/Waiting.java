@@ -1,15 +1,13 @@
 package dev.hypha.core;
 
 import dev.hypha.core.internal.callee.CalleeState.Wait;
-import dev.hypha.core.internal.callee.Reservations;
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
+import dev.hypha.core.internal.scheduling.Obstacle;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.NeedResources;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -22,24 +20,40 @@ final class Waiting {
     private Waiting() {}
 
     static String describe(Execution execution) {
-        if (execution.state().waitsFor(Wait.PROGRAM)) {
-            return "it waits until the application of its node has started";
-        }
-        if (execution.state().waitsFor(Wait.RESOURCES)) {
-            return "it waits for resources: " + resources(execution);
-        }
-        if (execution.state().waitsFor(Wait.PROCESSOR)) {
-            return processor(execution);
-        }
-        if (execution.state().waitsFor(Wait.SLOT)) {
-            NodeLoad.Slots slots = execution.node.executions().slots();
-            return "it waits for a slot: " + slots.taken() + " of " + slots.concurrency()
-                    + " are taken (concurrency), and " + slots.queued()
-                    + (slots.queued() == 1 ? " call waits" : " calls wait");
-        }
-        if (execution.state().waitsFor(Wait.PROCEED)) {
-            return "it has a slot, and waits until its caller has taken note that it starts";
-        }
+        return execution
+                .node
+                .executions()
+                .queue()
+                .obstacleOf(execution)
+                .map(obstacle -> inQueue(execution, obstacle))
+                .orElseGet(() -> outsideQueue(execution));
+    }
+
+    private static String inQueue(Execution execution, Obstacle obstacle) {
+        return switch (obstacle) {
+            case NOT_READY -> "it waits until the application of its node has started";
+            case CONSENT -> "its turn has come, and it waits until its caller has taken note that it starts";
+            case RESOURCES -> "it waits for resources: " + resources(execution);
+            case FUNCTION_LIMIT ->
+                "it waits for other calls of its function"
+                        + execution
+                                .profile()
+                                .limit()
+                                .current()
+                                .map(limit ->
+                                        ", of which the node runs " + limit.calls() + " at once: " + limit.reason())
+                                .orElse("");
+            case PROCESSOR -> processor(execution);
+            case SLOT -> slot(execution.node.executions().slots());
+        };
+    }
+
+    private static String slot(NodeLoad.Slots slots) {
+        return "it waits for a slot: " + slots.taken() + " of " + slots.concurrency() + " are taken (concurrency), and "
+                + slots.queued() + (slots.queued() == 1 ? " call waits" : " calls wait");
+    }
+
+    private static String outsideQueue(Execution execution) {
         return switch (TaskInfo.stateOf(execution)) {
             case PLACING, QUEUED ->
                 execution.state().waitsFor(Wait.KEY)
@@ -59,17 +73,12 @@ final class Waiting {
 
     private static String processor(Execution execution) {
         Processors processors = execution.node.executions().processors();
-        Optional<ConcurrencyLimit.Reached> limit = FunctionLimit.holding(execution);
-        if (limit.isPresent()) {
-            return "it waits for other calls of its function, of which the node runs "
-                    + limit.get().calls() + " at once: " + limit.get().reason();
-        }
         int abandoned = processors.abandoned().size();
         long workMillis = processors.waitingWork(_ -> 0).toMillis();
         return "it waits for a processor: the node has " + processors.count() + ", with "
                 + calls(processors.computing()) + " computing"
                 + (abandoned == 0 ? "" : ", " + abandoned + " abandoned but still computing,") + " and "
-                + processors.waiting() + " waiting"
+                + execution.node.executions().queue().waitingFor(Obstacle.PROCESSOR) + " waiting"
                 + (workMillis == 0 ? "" : " (about " + Math.ceilDiv(workMillis, 1_000) + " s of work)");
     }
 
@@ -79,12 +88,16 @@ final class Waiting {
 
     private static String resources(Execution execution) {
         Map<String, Long> wanted = new TreeMap<>(execution.demands().resources());
-        wanted.remove(NeedResources.PROCESSORS); // it asks for them later
-        Reservations<Execution> reservations = execution.node.executions().reservations();
+        wanted.remove(NeedResources.PROCESSORS);
+        NodeQueue queue = execution.node.executions().queue();
         return wanted.entrySet().stream()
                         .map(each -> NeedResources.text(each.getKey(), each.getValue())
-                                + free(each.getKey(), reservations.free(each.getKey()))
-                                + holders(execution, reservations.holders(each.getKey())))
+                                + free(
+                                        each.getKey(),
+                                        queue.read(it -> it.resources().free(each.getKey())))
+                                + holders(
+                                        execution,
+                                        queue.read(it -> it.resources().holders(each.getKey()))))
                         .collect(Collectors.joining("; "))
                 + "; calls that came before it, or have a higher priority, get them first";
     }

@@ -94,7 +94,7 @@ class BacklogTest {
                     BYTES,
                     client.spawn(TestFunctionsCalls.echo(new byte[BYTES])).join().length);
         }
-        assertEquals(WINDOW_CALLS, worker.parts().executions().reservations().queued());
+        assertEquals(WINDOW_CALLS, worker.parts().executions().queue().waiting());
     }
 
     @Test
@@ -143,8 +143,7 @@ class BacklogTest {
         Await.until(() -> worker.parts().executions().all().stream()
                 .anyMatch(each -> each.priority() == 4 && each.ageMillis() > 600));
 
-        assertEquals(
-                WINDOW_CALLS + 4, worker.parts().executions().reservations().queued());
+        assertEquals(WINDOW_CALLS + 4, worker.parts().executions().queue().waiting());
         holder.cancel();
         loop.join();
         for (JoinHandle<Long> each : large) {

@@ -1,6 +1,6 @@
 package dev.hypha.core;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
@@ -9,6 +9,7 @@ import dev.hypha.JoinScope;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.core.internal.scheduling.Readings;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.testkit.internal.Await;
 import java.util.Map;
@@ -36,7 +37,7 @@ class BlockedBatchesTest {
     @DistributedFunction
     static void blocks(boolean sharesLatch) throws InterruptedException {
         Execution call = Execution.currentOrNull();
-        LIMITED.compareAndSet(false, call.turn != null && call.profile().hasWaiting());
+        LIMITED.compareAndSet(false, call.turn() != null && call.profile().hasWaiting());
         BEGUN.incrementAndGet();
         (sharesLatch ? shared : new CountDownLatch(1)).await();
     }
@@ -105,12 +106,12 @@ class BlockedBatchesTest {
                 .profile();
         var _ = node.spawn(blocks);
         var _ = node.spawn(blocks);
-        Await.until(() -> BEGUN.get() == 2 && readings.shareBlocker(function));
+        Await.until(() -> BEGUN.get() == 2 && readings.blockerOf(function) == Readings.Blocker.SHARED);
 
         var _ = node.spawn(BlockedBatchesTestCalls.blocks(false));
         Await.until(() ->
                 BEGUN.get() == 3 && node.parts().executions().all().stream().noneMatch(Sampling::isComputing));
 
-        assertFalse(readings.shareBlocker(function));
+        assertEquals(Readings.Blocker.UNKNOWN, readings.blockerOf(function));
     }
 }

@@ -10,6 +10,7 @@ import dev.hypha.JoinHandle;
 import dev.hypha.Outcome;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.spi.FunctionDescriptor;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Batches on real threads that differ from what their node has learned, or share it with another.
 @Timeout(120)
@@ -58,10 +62,10 @@ class ChangingBatchesTest {
     }
 
     @DistributedFunction
-    static int compresses() throws IOException, InterruptedException {
-        return TaskContext.current()
-                .start(new ProcessBuilder("sh", "-c", "(while kill -0 $PPID; do :; done) & wait"))
-                .waitFor();
+    static int compresses(boolean onExit) throws IOException, InterruptedException, ExecutionException {
+        Process program =
+                TaskContext.current().start(new ProcessBuilder("sh", "-c", "(while kill -0 $PPID; do :; done) & wait"));
+        return onExit ? program.onExit().get().exitValue() : program.waitFor();
     }
 
     @DistributedFunction
@@ -127,7 +131,7 @@ class ChangingBatchesTest {
     @Test
     void aCrowdThatNeverEndsStillReachesItsTimeLimit() throws InterruptedException {
         Duration limit = Duration.ofMillis(300);
-        node.parts().executions().processors().slowStart(false);
+        NodeBridge.of(node).slowStart(false);
         List<JoinHandle<Void>> calls = Stream.generate(() -> node.spawn(
                         ChangingBatchesTestCalls.downloadsAndComputes().timeLimit(limit)))
                 .limit(4)
@@ -146,12 +150,13 @@ class ChangingBatchesTest {
                 AttemptLimit.extension(limit, Duration.ofHours(1).toNanos()));
     }
 
-    @Test
+    @ParameterizedTest(name = "onExit: {0}")
+    @ValueSource(booleans = {false, true})
     @Tag("process")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has the parents and states of processes in /proc")
-    void programsThatWaitPassThoseOfAnotherFunctionThatCompute() {
+    void programsThatWaitPassThoseOfAnotherFunctionThatCompute(boolean onExit) {
         ConcurrencyLimit limit = profile(ChangingBatchesTestCalls.COMPRESSES).limit();
-        spawn(10, ChangingBatchesTestCalls.compresses());
+        spawn(10, ChangingBatchesTestCalls.compresses(onExit));
         Await.until(() -> limit.reached()
                 .filter(it -> it.reason().contains("their programs use all processors"))
                 .isPresent());

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.hypha.ChannelException;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.ChannelSender;
+import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.testkit.internal.Await;
 import java.nio.ByteBuffer;
@@ -179,14 +180,15 @@ abstract class ChannelContract extends ChannelValuesContract {
     void whoWaitsLendsItsSlot() throws InterruptedException {
         ChannelReceiver receiver = receiver("slot");
         TestOwner running = new TestOwner(far);
-        far.parts().executions().gate().reenter(running);
-        assertEquals(1, far.parts().executions().gate().running());
+        far.parts().executions().queue().slots().takeAgain();
+        running.state().hold(CalleeState.SLOT);
+        assertEquals(1, far.parts().executions().queue().slots().taken());
         FutureTask<Integer> reading = fork(() ->
                 ScopedValue.where(TaskBinding.CURRENT, running).call(() -> receiver.read(ByteBuffer.allocate(1))));
-        Await.until(() -> far.parts().executions().gate().running() == 0);
+        Await.until(() -> far.parts().executions().queue().slots().taken() == 0);
         sender("slot").write(bytes(1));
         join(reading);
-        assertEquals(1, far.parts().executions().gate().running());
+        assertEquals(1, far.parts().executions().queue().slots().taken());
     }
 
     @Test

@@ -14,7 +14,8 @@ import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
-import dev.hypha.core.internal.callee.Gate;
+import dev.hypha.core.internal.scheduling.CallQueue;
+import dev.hypha.core.internal.scheduling.Obstacle;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.DelegatingCall;
 import dev.hypha.testkit.internal.Await;
@@ -141,6 +142,10 @@ class ComputingCallsTest {
         return node.parts().executions().processors();
     }
 
+    private static NodeQueue queue(Node node) {
+        return node.parts().executions().queue();
+    }
+
     private static void occupy(Node node) {
         HELD_NODES.add(node.id().name());
         var _ = node.spawn(ComputingCallsTestCalls.first(new int[1]).on(Placement.onNode(node.id())));
@@ -173,7 +178,7 @@ class ComputingCallsTest {
         Node caller = node("caller");
         occupy(caller);
         List<JoinHandle<String>> calls = batch(caller, Placement.ANY);
-        Await.until(() -> processors(caller).waiting() == calls.size());
+        Await.until(() -> queue(caller).waiting() == calls.size());
         connect(caller, node("late"));
         assertAllRanOn("late", calls);
     }
@@ -227,7 +232,7 @@ class ComputingCallsTest {
         var _ = node.spawn(ComputingCallsTestCalls.delegates());
         Await.until(() -> processors(node).computing() == 1);
         var _ = node.spawn(ComputingCallsTestCalls.delegates());
-        Await.until(() -> processors(node).waiting() == 1);
+        Await.until(() -> queue(node).waiting() == 1);
     }
 
     @Test
@@ -241,7 +246,7 @@ class ComputingCallsTest {
                 Outcome.Failed.class,
                 node.spawn(ComputingCallsTestCalls.loads(true)).outcome());
         JoinHandle<Void> next = node.spawn(call);
-        Await.until(() -> processors(node).waitingCalls().stream()
+        Await.until(() -> queue(node).read(CallQueue::waitingCalls).stream()
                 .anyMatch(each -> Waiting.describe(each).contains("HYP-RUN-015")));
         HELD_NODES.clear();
         next.join();
@@ -270,7 +275,7 @@ class ComputingCallsTest {
         for (Node each : nodes) {
             Await.until(() ->
                     each.parts().executions().isIdle(null) && processors(each).computing() == 0);
-            assertEquals(0, each.parts().executions().gate().load());
+            assertEquals(0, queue(each).load());
         }
         Await.until(() -> caller.peers().destinations().all().stream().allMatch(each -> each.load() == 0));
         for (int i = 0; i < CALLS; i++) {
@@ -284,7 +289,7 @@ class ComputingCallsTest {
         assertTrue(AT_ONCE_MAX.get() <= 2 * concurrency);
     }
 
-    /// A call lends out its slot while it waits for a processor, and another one may keep that for hours.
+    /// A call has no slot while it waits for a processor, and others may take them all for hours.
     @ParameterizedTest(name = "caller of today: {0}")
     @ValueSource(booleans = {true, false})
     void aCallWhoseSlotIsTakenWhileItWaitsForAProcessorStillRuns(boolean today) throws InterruptedException {
@@ -303,21 +308,21 @@ class ComputingCallsTest {
         JoinHandle<String> call = caller.spawn(ComputingCallsTestCalls.first(new int[1]));
         Await.until(() -> today
                 ? caller.peers().spawned().anyMatch(SpawnedCall::isQueuedThere)
-                : processors(other).waiting() == 1);
-        Gate<Execution> slots = other.parts().executions().gate();
+                : queue(other).waiting() == 1);
+
         IntStream.rangeClosed(0, count)
-                .forEach(_ -> slots.reenter(new TestOwner(other))); // as parents do whose children have ended
+                .forEach(_ -> queue(other).slots().takeAgain()); // as parents do whose children have ended
         try {
             HELD_NODES.clear();
-            Await.until(() -> processors(other).waiting() == 0);
+            Await.until(() -> queue(other).waitingFor(Obstacle.SLOT) == 1);
 
             HeldFunctions.gate(ofCaller).countDown();
 
-            assertEquals(today ? "0 on caller" : "0 on other", call.join());
+            assertEquals("0 on caller", call.join());
         } finally {
-            IntStream.rangeClosed(0, count).forEach(_ -> slots.leave());
+            IntStream.rangeClosed(0, count).forEach(_ -> queue(other).giveSlotBack());
         }
-        Await.until(() -> slots.load() == 0 && processors(other).computing() == 0);
+        Await.until(() -> queue(other).load() == 0 && processors(other).computing() == 0);
     }
 
     @DistributedFunction(idempotent = true)

@@ -6,25 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
 import dev.hypha.Placement;
-import dev.hypha.core.internal.callee.Gate;
-import dev.hypha.core.internal.callee.Reservations;
-import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.testkit.internal.Provokes;
 import dev.hypha.transport.Endpoint;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,61 +35,6 @@ class LongQueuesTest {
     @AfterEach
     void close() {
         node.kill();
-    }
-
-    private TestOwner requiring(Map<String, Long> resources) {
-        TestOwner call = new TestOwner(node);
-        call.demands = new Demands(resources, false, List.of());
-        return call;
-    }
-
-    @Test
-    void waitingForResourcesCostsTheSameAtAnyLength() {
-        Deque<Execution> holders = new ArrayDeque<>();
-        Reservations<Execution> reservations = new Reservations<>(Map.of("db", 4L, "gpu", 1L), CALLS, holders::add);
-        List<Map<String, Long>> kinds = List.of(Map.of("db", 1L), Map.of("db", 2L, "gpu", 1L), Map.of("gpu", 1L));
-        List<Execution> calls = new ArrayList<>();
-        for (int i = 0; i < CALLS; i++) {
-            Execution call = requiring(kinds.get(i % kinds.size()));
-            calls.add(call);
-            if (reservations.enter(call, call.demands(), i % 5) == Gate.Entry.RUN) {
-                holders.add(call);
-            }
-        }
-        int ended = 0;
-        for (int i = 0; i < CALLS; i += 2) {
-            ended += reservations.remove(calls.get(i)) ? 1 : 0;
-        }
-        for (; !holders.isEmpty(); ended++) {
-            assertTrue(reservations.free("db") >= 0 && reservations.free("gpu") >= 0);
-            reservations.leave(holders.remove());
-        }
-        assertEquals(CALLS, ended);
-        assertTrue(reservations.examined() < 6L * CALLS, reservations.examined() + " checks");
-    }
-
-    @Test
-    void aCallOvertakesOnlyThoseThatNeedOtherResources() {
-        Reservations<Execution> reservations = new Reservations<>(Map.of("db", 2L, "gpu", 1L), CALLS, _ -> {});
-        List<Gate.Entry> entries = Stream.of(Map.of("db", 1L), Map.of("db", 2L), Map.of("db", 1L), Map.of("gpu", 1L))
-                .map(this::requiring)
-                .map(call -> reservations.enter(call, call.demands(), 0))
-                .toList();
-        assertEquals(List.of(Gate.Entry.RUN, Gate.Entry.WAIT, Gate.Entry.WAIT, Gate.Entry.RUN), entries);
-    }
-
-    @Test
-    void aLookAtTheQueueForSlotsReadsOnlyItsHead() {
-        Gate<Execution> gate = new Gate<>(1, CALLS, _ -> {});
-        List<Execution> calls = Stream.<Execution>generate(() -> new TestOwner(node))
-                .limit(CALLS)
-                .toList();
-        for (int i = 0; i < CALLS; i++) {
-            var unusedEntry = gate.enter(calls.get(i), i == CALLS - 1 ? 9 : i % 3 - 1);
-        }
-        List<Execution> seen = new ArrayList<>();
-        gate.look(each -> seen.add(each) && seen.size() < 2);
-        assertEquals(List.of(calls.getLast(), calls.get(2)), seen);
     }
 
     @Test
@@ -148,8 +86,8 @@ class LongQueuesTest {
         for (int i = 0; i < CALLS / 2; i++) {
             var unusedHandle = caller.spawn(call);
         }
-        Gate<Execution> gate = node.parts().executions().gate();
-        assertTrue(Quiet.await(ChannelFixture.WAIT, () -> gate.queued() == CALLS / 2 - 1));
+        NodeQueue queue = node.parts().executions().queue();
+        assertTrue(Quiet.await(ChannelFixture.WAIT, () -> queue.waiting() == CALLS / 2 - 1));
         caller.kill();
         assertTrue(Node.awaitQuiet(List.of(node), ChannelFixture.WAIT));
         assertEquals(3, node.spawn(TestFunctionsCalls.add(1, 2)).join());

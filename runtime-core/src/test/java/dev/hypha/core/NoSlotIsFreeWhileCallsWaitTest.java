@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.JoinHandle;
-import dev.hypha.core.internal.callee.Gate;
+import dev.hypha.core.internal.scheduling.CallQueue;
 import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Features;
@@ -149,10 +149,10 @@ class NoSlotIsFreeWhileCallsWaitTest {
     }
 
     private static String describe(Node node) {
-        Gate<Execution> gate = node.parts().executions().gate();
+        NodeQueue queue = node.parts().executions().queue();
         return node.id() + " " + node.parts().executions().slots() + ", waiting: "
-                + gate.waiting().stream()
-                        .map(each -> "of " + each.caller() + (each.ticket == null ? "" : " with a processor"))
+                + queue.read(CallQueue::backlogs).stream()
+                        .map(each -> each.calls() + " of " + each.first().caller() + " for " + each.obstacle())
                         .toList();
     }
 }

@@ -7,7 +7,7 @@ import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.Demands;
-import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.core.internal.scheduling.Caller;
 import dev.hypha.spi.FunctionDescriptor;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// A call that exists only to own the ends of channels.
 final class TestOwner extends Execution {
     private final Callers callers;
-    Demands demands = Demands.NONE;
 
     TestOwner(Node node) {
         this(node, Callers.NONE);
@@ -98,15 +97,14 @@ final class TestOwner extends Execution {
     }
 
     @Override
-    Ticket.Terms terms() {
-        return new Ticket.Terms(this, 0, 0, 0, false);
+    Caller queuedBy() {
+        return node.executions().queue().own;
     }
 
     @Override
-    void reportWaitForProcessor() {}
-
-    @Override
-    void askForConsent() {}
+    int priority() {
+        return 0;
+    }
 
     @Override
     String key() {
@@ -117,8 +115,8 @@ final class TestOwner extends Execution {
     void reportNested(Children children) {}
 
     @Override
-    public Demands demands() {
-        return demands;
+    Demands demands() {
+        return Demands.NONE;
     }
 
     @Override

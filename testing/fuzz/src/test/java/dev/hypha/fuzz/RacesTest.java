@@ -4,8 +4,8 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hypha.core.GateRaces;
 import dev.hypha.core.IdRingRaces;
+import dev.hypha.core.SlotsRaces;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import dev.hypha.testkit.internal.Trial;
@@ -32,8 +32,8 @@ class RacesTest {
     Path folder;
 
     @Test
-    void memoryOrderOfGate() throws Exception {
-        run(GateRaces.class);
+    void memoryOrderOfSlots() throws Exception {
+        run(SlotsRaces.class);
     }
 
     @Test

@@ -30,15 +30,11 @@ public final class CalleeState {
     /// What a call waits for, in the usual order.
     public enum Wait {
         NOTHING,
-        /// The start of the node's program.
-        PROGRAM,
+
         /// The outcome of another call with its idempotency key.
         KEY,
-        RESOURCES,
-        SLOT,
-        /// The caller's answer to STARTED.
-        PROCEED,
-        PROCESSOR,
+        /// Its turn in the node's queue.
+        QUEUE,
         /// The decision which side takes over a detached call that has lost its connection.
         VERDICT
     }

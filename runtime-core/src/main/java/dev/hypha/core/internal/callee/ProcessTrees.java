@@ -3,19 +3,19 @@ package dev.hypha.core.internal.callee;
 import dev.hypha.core.internal.support.TimeLimit;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/// Programs and their descendants, which are killed together. Thread safe; all methods may block.
+/// Programs and their descendants, which are killed together. Thread safe; methods may block.
 public final class ProcessTrees {
     /// A killed process can hang in the kernel, such as on a lost network disk.
     private static final Duration EXIT_WAIT = Duration.ofSeconds(1);
 
-    private final List<Process> started = new ArrayList<>();
+    private final List<Process> started = new CopyOnWriteArrayList<>();
 
     /// Parents come first, so that a script is killed before it can replace a killed child.
     private final Set<ProcessHandle> known = new LinkedHashSet<>();
@@ -30,6 +30,11 @@ public final class ProcessTrees {
         started.add(process);
         known.add(process.toHandle());
         return process;
+    }
+
+    /// The ids of the programs themselves that still run. Does not block.
+    public List<Long> running() {
+        return started.stream().filter(Process::isAlive).map(Process::pid).toList();
     }
 
     /// Remembers the present descendants, because they cannot be found once their parent has ended.

@@ -2,48 +2,50 @@ package dev.hypha.core.internal.caller;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
-/// The [Room]s of one node: one for calls that require no resources, and one for each combination of
-/// required resources.
+/// For which calls a node is full, by their resources. It has room until it queues such a call, and again after it has
+/// reported room. Thread-safe.
 public final class Rooms {
-    private static final int DEMANDS_MAX = 256;
+    private static final int REQUIREMENTS_MAX = 256;
+
+    /// A node that does not report its room is tried again after a pause, which doubles as long as it is full.
+    private static final long PAUSE_FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long PAUSE_MAX_NANOS = TimeUnit.SECONDS.toNanos(32);
 
     private final boolean reported;
-    private final Room common;
-    private final Map<Map<String, Long>, Room> byResources = new ConcurrentHashMap<>();
+    private final Map<Map<String, Long>, Pause> full = new ConcurrentHashMap<>();
+
+    private record Pause(long untilNanos, long nanos) {}
 
     /// @param reported whether the node reports when it has room again
     public Rooms(boolean reported) {
         this.reported = reported;
-        this.common = new Room(reported);
     }
 
-    public Room of(Map<String, Long> resources) {
-        if (resources.isEmpty()) {
-            return common;
+    public boolean isFull(Map<String, Long> resources) {
+        return !full.isEmpty()
+                && full.get(resources) instanceof Pause pause
+                && (reported || System.nanoTime() - pause.untilNanos < 0);
+    }
+
+    /// Records that a call has to wait at the node.
+    public void filled(Map<String, Long> resources) {
+        if (isFull(resources)) {
+            return;
         }
-        if (byResources.size() > DEMANDS_MAX) {
-            byResources.clear(); // calls with forgotten requirements are tried again
+        if (full.size() > REQUIREMENTS_MAX) {
+            full.keySet().removeIf(each -> !each.isEmpty()); // calls with forgotten requirements are tried again
         }
-        return byResources.computeIfAbsent(resources, _ -> new Room(reported));
+        long now = System.nanoTime();
+        long nanos = full.get(resources) instanceof Pause last && now - last.untilNanos < PAUSE_FIRST_NANOS
+                ? Math.min(2 * last.nanos, PAUSE_MAX_NANOS)
+                : PAUSE_FIRST_NANOS;
+        full.put(resources, new Pause(now + nanos, nanos));
     }
 
-    /// Whether some calls would have to wait.
-    public boolean isAnyFull() {
-        return common.isFull()
-                || (!byResources.isEmpty() && byResources.values().stream().anyMatch(Room::isFull));
-    }
-
-    /// Whether all calls would have to wait, according to the last reports.
-    public boolean isAllFull() {
-        return common.isFull() && byResources.values().stream().allMatch(Room::isFull);
-    }
-
-    /// Begins another turn.
-    public void turn(long nowMillis) {
-        common.turn(nowMillis);
-        if (!byResources.isEmpty()) {
-            byResources.values().forEach(each -> each.turn(nowMillis));
-        }
+    public void freed(Map<String, Long> resources) {
+        full.remove(resources);
     }
 }

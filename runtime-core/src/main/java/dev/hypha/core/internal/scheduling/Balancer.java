@@ -10,14 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/// Moves the calls of one caller that wait for a processor to nodes where none waits. Not thread-safe.
+/// Moves the waiting calls of one caller to nodes where none waits. Not thread-safe.
 ///
 /// A node is busy from the moment that it queues a call until it reports an idle processor. A node that is known to be
 /// idle gets its share of the longest backlog, at most half, so a call seldom moves twice. Any other node that is not
 /// busy gets one call, and then twice as many each time: its calls may all be asleep, or its report may be on the way.
+/// Calls from a full node always come in such steps, because processors do not show how much room there is for them.
 ///
 /// @param <N> the type that represents nodes
 /// @param <C> the type that represents calls
@@ -30,9 +32,12 @@ public final class Balancer<N, C> {
 
     private static final int MOVES_PER_PROCESSOR_MAX = 256;
 
+    /// Each call may be of another kind, so a plan looks at only so many backlogs, and the next at others.
+    private static final int BACKLOGS_MAX = 128;
+
     /// What the caller knows about nodes.
     public interface Nodes<N, C> {
-        /// The nodes that report when calls wait for a processor.
+        /// The nodes that run calls.
         Collection<N> all();
 
         int processors(N node);
@@ -41,21 +46,23 @@ public final class Balancer<N, C> {
         long load(N node);
 
         /// Whether a call, and so each of its kind, may go from one node to another.
-        boolean mayMove(C call, N from, N to);
+        boolean mayMove(Move<N, C> move);
     }
 
     /// A call to take back, and to send to another node.
-    public record Move<N, C>(C call, N from, N to) {}
+    ///
+    /// @param fromFull whether it waits at a node that is [full][Obstacle#meansFull]
+    public record Move<N, C>(C call, N from, N to, boolean fromFull) {}
 
     private static final class NodeState {
         boolean busy;
         boolean reportedIdle;
         boolean hasReceived;
-        long received;
+        long receivedNanos;
         int step = 1;
     }
 
-    private record Key<N>(N node, Object kind, int priority) {}
+    private record Key<N>(N node, Object kind, int priority, boolean isFull) {}
 
     private final class Backlog {
         final Key<N> key;
@@ -64,10 +71,14 @@ public final class Balancer<N, C> {
         Backlog(Key<N> key) {
             this.key = key;
         }
+
+        Move<N, C> firstTo(N to) {
+            return new Move<>(calls.getFirst(), key.node, to, key.isFull);
+        }
     }
 
     private final Map<N, NodeState> states = new HashMap<>();
-    private final Map<Key<N>, Backlog> backlogs = new LinkedHashMap<>();
+    private final SequencedMap<Key<N>, Backlog> backlogs = new LinkedHashMap<>();
     private final Map<C, Backlog> waiting = new HashMap<>();
 
     private NodeState state(N node) {
@@ -75,9 +86,9 @@ public final class Balancer<N, C> {
     }
 
     /// Records that a call waits at a node.
-    public void busy(N node) {
+    public void queuedAt(N node, boolean isFull) {
         NodeState state = state(node);
-        state.busy = true;
+        state.busy |= !isFull;
         state.reportedIdle = false;
         state.step = 1;
     }
@@ -102,9 +113,9 @@ public final class Balancer<N, C> {
     /// Adds a waiting call that may move.
     ///
     /// @param kind is equal for calls that may go to the same nodes
-    public void add(C call, N node, Object kind, int priority) {
+    public void add(C call, N node, Object kind, int priority, boolean isFull) {
         remove(call);
-        Backlog backlog = backlogs.computeIfAbsent(new Key<>(node, kind, priority), Backlog::new);
+        Backlog backlog = backlogs.computeIfAbsent(new Key<>(node, kind, priority, isFull), Backlog::new);
         waiting.put(call, backlog);
         backlog.calls.add(call);
     }
@@ -138,50 +149,62 @@ public final class Balancer<N, C> {
         targets.sort(Comparator.comparingDouble(Target::load));
         double share = (double) waiting.size() / Math.max(1, processors);
         List<Move<N, C>> moves = new ArrayList<>();
-        targets.forEach(each -> moves.addAll(plan(nodes, each.node, share, now)));
+        List<Backlog> sources = sources();
+        targets.forEach(each -> moves.addAll(plan(nodes, sources, each.node, share, now)));
         return moves;
     }
 
-    /// Chooses calls for a node that has just reported an idle processor, and removes them.
+    /// Chooses calls for a node that has just reported room, and removes them.
     public List<Move<N, C>> planFor(Nodes<N, C> nodes, N to, long now) {
-        return isBusy(to) ? List.of() : plan(nodes, to, waiting.size(), now);
+        return isBusy(to) ? List.of() : plan(nodes, sources(), to, waiting.size(), now);
+    }
+
+    private List<Backlog> sources() {
+        List<Backlog> some =
+                backlogs.values().stream().limit(BACKLOGS_MAX + states.size()).toList();
+        if (some.size() < backlogs.size()) {
+            some.forEach(each -> backlogs.putLast(each.key, each));
+        }
+        return some;
     }
 
     /// @param share the most calls for each of its processors, so that enough are left for the other idle nodes
-    private List<Move<N, C>> plan(Nodes<N, C> nodes, N to, double share, long now) {
+    private List<Move<N, C>> plan(Nodes<N, C> nodes, List<Backlog> sources, N to, double share, long now) {
         NodeState state = state(to);
         int processors = nodes.processors(to);
         boolean isIdle = state.reportedIdle || nodes.load(to) < processors;
-        if (waiting.isEmpty()
-                || (!state.reportedIdle
-                        && state.hasReceived
-                        && now - state.received < (isIdle ? ARRIVAL_NANOS : REPORT_NANOS))) {
-            return List.of();
-        }
-        state.hasReceived = true;
-        state.received = now;
-        @Nullable Backlog from = longest(nodes, to);
+        long pause = state.reportedIdle || !state.hasReceived ? Long.MAX_VALUE : now - state.receivedNanos;
+        @Nullable
+        Backlog from = pause < ARRIVAL_NANOS ? null : longest(nodes, sources, to, !isIdle && pause < REPORT_NANOS);
         if (from == null) {
             return List.of();
         }
         int most = MOVES_PER_PROCESSOR_MAX * processors;
-        long half = Math.ceilDiv((long) from.calls.size() * processors, processors + nodes.processors(from.key.node));
-        long count = Math.min(half, isIdle ? Math.clamp((long) (share * processors), processors, most) : state.step);
-        state.step = isIdle ? 1 : Math.min(2 * state.step, most);
+        boolean isStep = from.key.isFull || !isIdle;
+        long count = isStep ? state.step : Math.clamp((long) (share * processors), processors, most);
+        if (!from.key.isFull) {
+            count = Math.min(
+                    count,
+                    Math.ceilDiv((long) from.calls.size() * processors, processors + nodes.processors(from.key.node)));
+        }
+        List<Move<N, C>> moves = new ArrayList<>();
+        while (from != null && moves.size() < count) {
+            moves.add(from.firstTo(to));
+            remove(from.calls.getFirst());
+            from = from.calls.isEmpty() ? longest(nodes, sources, to, true) : from;
+        }
+        state.step = isStep ? Math.min(2 * moves.size(), most) : 1;
         state.reportedIdle = false;
-        List<Move<N, C>> moves = from.calls.stream()
-                .limit(count)
-                .map(each -> new Move<>(each, from.key.node, to))
-                .toList();
-        moves.forEach(each -> remove(each.call));
+        state.hasReceived = true;
+        state.receivedNanos = now;
         return moves;
     }
 
     /// The backlog of the highest priority with the most calls for each processor, of those that may go to a node.
-    private @Nullable Backlog longest(Nodes<N, C> nodes, N to) {
+    private @Nullable Backlog longest(Nodes<N, C> nodes, List<Backlog> sources, N to, boolean onlyFull) {
         @Nullable Backlog best = null;
         double bestLength = 0;
-        for (Backlog each : backlogs.values()) {
+        for (Backlog each : sources) {
             double length = (double) each.calls.size() / nodes.processors(each.key.node);
             boolean isBetter = best == null
                     || each.key.priority > best.key.priority
@@ -189,7 +212,8 @@ public final class Balancer<N, C> {
             if (isBetter
                     && length > 0
                     && !each.key.node.equals(to)
-                    && nodes.mayMove(each.calls.getFirst(), each.key.node, to)) {
+                    && (each.key.isFull || !onlyFull)
+                    && nodes.mayMove(each.firstTo(to))) {
                 best = each;
                 bestLength = length;
             }

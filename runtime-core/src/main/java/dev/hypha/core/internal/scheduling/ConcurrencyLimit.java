@@ -1,23 +1,16 @@
 package dev.hypha.core.internal.scheduling;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Gives turns to as many calls of one function as its [LimitEstimate] allows on a node. It does not apply to a
 /// function whose calls are [quick][QuickCalls]. Thread-safe.
 public final class ConcurrencyLimit {
-    private static final long SINGLE_NANOS = MILLISECONDS.toNanos(10);
-    private static final int EXTRA_MAX = 8;
 
     private final QuickCalls quick = new QuickCalls();
-    private final LimitEstimate estimate;
+    private final Probes probes = new Probes();
+    final LimitEstimate estimate;
     private volatile boolean applies;
     private volatile boolean isWatched;
-
-    /// The turns that the estimate does not count.
-    private int extra;
 
     /// @param pooled whether the calls run on pooled threads
     ConcurrencyLimit(boolean applies, boolean pooled) {
@@ -64,20 +57,20 @@ public final class ConcurrencyLimit {
 
     /// The place of one call within the limit.
     public final class Turn {
-        private final boolean isExtra;
+        private final Probes.Place place;
         private int beside;
         private boolean hasBegun;
         private boolean isOver;
         private long began;
 
-        private Turn(boolean isExtra) {
-            this.isExtra = isExtra;
+        private Turn(Probes.Place place) {
+            this.place = place;
         }
 
         /// Records that the function begins.
-        public void begin(long now) {
+        void begin(long now) {
             synchronized (ConcurrencyLimit.this) {
-                if (!isOver && !hasBegun && !isExtra) {
+                if (!isOver && !hasBegun && place != Probes.Place.LATE) {
                     hasBegun = true;
                     began = now;
                     beside = estimate.began();
@@ -91,19 +84,17 @@ public final class ConcurrencyLimit {
             }
         }
 
-        /// Gives the place back, at most once.
-        public void end(long now) {
+        /// Gives the place back, and returns whether the time of the call has counted.
+        boolean end(long now) {
             synchronized (ConcurrencyLimit.this) {
-                if (!isOver) {
-                    isOver = true;
-                    if (isExtra) {
-                        extra--;
-                    } else if (hasBegun) {
-                        ended(now - began, beside, now);
-                    } else {
-                        estimate.withdrawn();
-                    }
+                isOver = true;
+                probes.count(place, -1);
+                if (hasBegun) {
+                    ended(now - began, beside, now);
+                } else if (place != Probes.Place.LATE) {
+                    estimate.withdrawn();
                 }
+                return hasBegun;
             }
         }
     }
@@ -115,30 +106,36 @@ public final class ConcurrencyLimit {
         }
     }
 
-    /// Gives a new call a turn without the queue's lock, if there is room. A few single calls also pass a batch that
-    /// queues elsewhere, because they may be for another host or tenant.
-    synchronized @Nullable Turn tryTurn(boolean othersWait, boolean isUrgent, long now) {
-        if (isWatched && !othersWait && (estimate.hasRoom() || (isUrgent && estimate.hasRoomForUrgent()))) {
-            return turn(true, now);
+    synchronized <C> Ticket<C> nextOf(Line<C> line, long now) {
+        Ticket<C> next = applies && estimate.onlyQueues(Probes.LATE_MAX) && !estimate.letsPass(line.first(), now)
+                ? probes.nextOf(line, estimate.hasRoom())
+                : line.first();
+        return Consents.isOverdue(next, now) ? line.first() : next;
+    }
+
+    synchronized Turn turn(Ticket<?> ticket, long now) {
+        Turn turn = new Turn(placeOf(ticket, now));
+        probes.started(ticket, turn.place);
+        if (turn.place != Probes.Place.LATE) {
+            estimate.granted(ticket.arrivedNanos == now, now);
         }
-        boolean isSingle = estimate.arrived(now) >= SINGLE_NANOS;
-        if (!isWatched || !isSingle || extra >= EXTRA_MAX || !estimate.onlyQueues(EXTRA_MAX)) {
-            return null;
-        }
-        Turn turn = new Turn(true);
-        extra++;
         return turn;
     }
 
-    /// @param isNew whether the call has not waited
-    synchronized Turn turn(boolean isNew, long now) {
-        Turn turn = new Turn(false);
-        estimate.granted(isNew, now);
-        return turn;
+    private Probes.Place placeOf(Ticket<?> ticket, long now) {
+        if (ticket.state != Ticket.State.WAITING || ticket.line == null) {
+            return Probes.Place.FRONT;
+        }
+        if (!estimate.hasRoom() && !estimate.letsPass(ticket, now)) {
+            return Probes.Place.LATE;
+        }
+        return ticket.equals(ticket.line.first()) ? Probes.Place.FRONT : Probes.Place.MIDDLE;
     }
 
     synchronized boolean admits(Ticket<?> ticket, long now) {
-        return !applies || estimate.hasRoom() || estimate.letsPass(ticket, now);
+        return estimate.hasRoom()
+                || estimate.letsPass(ticket, now)
+                || (estimate.onlyQueues(Probes.LATE_MAX) && probes.letsPass(ticket));
     }
 
     /// How many more calls may start.
@@ -185,14 +182,14 @@ public final class ConcurrencyLimit {
 
     /// The limit and its reason, if calls wait for it or would.
     public synchronized Optional<Reached> reached() {
-        return applies && isWatched ? estimate.reached() : Optional.empty();
+        return current().filter(it -> !estimate.hasRoom() && it.kind != LimitReason.PROCESSORS);
     }
 
-    /// As [#reached], but empty for a call that may pass the limit.
-    public synchronized Optional<Reached> reachedBy(Ticket<?> ticket) {
-        return ticket.passesLimit && !hadFullHeap() ? Optional.empty() : reached();
+    /// The limit and its reason, while it applies and calls run.
+    public synchronized Optional<Reached> current() {
+        return applies && isWatched ? Optional.of(estimate.current()) : Optional.empty();
     }
 
-    /// A limit that is reached, and why it is not higher.
-    public record Reached(int calls, String reason) {}
+    /// A limit, and why it is not higher.
+    public record Reached(int calls, LimitReason kind, String reason) {}
 }

@@ -1,149 +1,139 @@
 package dev.hypha.core.internal.scheduling;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
+import dev.hypha.core.internal.scheduling.Ticket.Consent;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.NavigableSet;
-import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /// The exchange with callers about calls that wait. A call arrives with its caller's consent to start. If it does not
-/// start soon, the node returns the consent, so that the call can move, and is not lost with the node. The node asks
-/// again a little before the call's turn, so that no processor idles for the round trip.
+/// start soon, the node returns the consent, so that the call can move, and is not lost with the node.
+///
+/// The node asks again before the call's turn, so that nothing idles for the round trip: it keeps as many calls of a
+/// line ready as have started in the last three round trips.
 ///
 /// @param <C> the type that represents calls
 final class Consents<C> {
-    /// How long a new call waits before its caller learns of that.
-    static final long KEPT_NANOS = MILLISECONDS.toNanos(50);
+    /// How long a call keeps its consent if nothing shows that it starts soon.
+    static final long KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /// Short calls are asked for in groups that last at least this long.
-    private static final long AHEAD_NANOS = MILLISECONDS.toNanos(30);
+    static final long AHEAD_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
 
-    /// A call that lasts this many round trips gains more if it can move until its turn.
+    private static final int ROUND_TRIPS_AHEAD = 3;
+
+    /// If starts are this many round trips apart, a call gains more if it can move until its turn.
     private static final int ROUND_TRIPS_MAX = 100;
 
-    private static final int AVERAGED_ROUND_TRIPS = 8;
+    /// A caller whose answer is this late loses its turns until it answers.
+    private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /// An idle node reports to this many callers at once, so that they do not all send it their calls.
-    private static final int OFFERS_FIRST = 4;
+    /// The node reports its own calls only so that they can move, which takes memory, and for which these are enough.
+    private static final int OWN_REPORTED_MAX = 1_024;
 
-    private final int processors;
     private final Effects<C> effects;
+    private final Offers offers;
 
-    /// The waiting calls that have a consent.
-    private final Set<Ticket<C>> given = new LinkedHashSet<>();
-
-    /// The callers that take this node for busy.
-    private final Set<Object> toOffer = new LinkedHashSet<>();
-
-    private long roundTrip = MILLISECONDS.toNanos(1);
-    private int offers = OFFERS_FIRST;
-
-    Consents(int processors, Effects<C> effects) {
-        this.processors = processors;
+    Consents(Effects<C> effects, Offers offers) {
         this.effects = effects;
+        this.offers = offers;
     }
 
-    void arrived(Ticket<C> ticket, long now) {
-        ticket.consentChanged = now;
-        if (ticket.isDeclared() || ticket.function.isSurelyLong()) {
-            giveBack(ticket);
-        } else {
-            given.add(ticket);
+    /// Returns the consent of a new call, unless it may start soon.
+    void arrived(Ticket<C> ticket, Line<C> line, long now) {
+        boolean waitsLong =
+                line.returned > 0 || line.obstacle.meansFull() || ticket.isDeclared() || ticket.function.isSurelyLong();
+        if (waitsLong && line.size() > callsAhead(line, now) && line.size() <= reportedMax(line)) {
+            giveBack(ticket, line, now);
         }
     }
 
-    void stopsWaiting(Ticket<C> ticket) {
-        given.remove(ticket);
+    private static int reportedMax(Line<?> line) {
+        return line.key.caller().kind == Caller.Kind.OWN ? OWN_REPORTED_MAX : Integer.MAX_VALUE;
     }
 
-    private void giveBack(Ticket<C> ticket) {
-        toOffer.add(ticket.terms.caller());
-        effects.reportQueued(ticket.call);
-        ticket.consent = Ticket.Consent.RETURNED;
-        offers = OFFERS_FIRST;
+    private void giveBack(Ticket<C> ticket, Line<C> line, long now) {
+        boolean isFull = line.obstacle.meansFull();
+        offers.reported(ticket, isFull);
+        effects.reportQueued(ticket.call, isFull);
+        change(ticket, isFull ? Consent.RETURNED_AS_FULL : Consent.RETURNED_AS_BUSY, now);
     }
 
-    /// Asks for a consent, unless the call has one or has asked.
-    void ask(Ticket<C> ticket, long now) {
-        if (ticket.consent == Ticket.Consent.RETURNED) {
+    /// Returns whether a call may start, and else asks its caller, unless that was done.
+    boolean hasOrAsks(Ticket<C> ticket, long now) {
+        if (!ticket.caller.isRemote()) {
+            change(ticket, Consent.GIVEN, now);
+        } else if (ticket.consent.isReturned()) {
             effects.ask(ticket.call);
-            ticket.consent = Ticket.Consent.ASKED;
-            ticket.consentChanged = now;
+            change(ticket, Consent.ASKED, now);
         }
+        return ticket.consent == Consent.GIVEN;
     }
 
     void received(Ticket<C> ticket, long now) {
-        if (ticket.consent == Ticket.Consent.ASKED) {
-            if (ticket.state == Ticket.State.WAITING) {
-                given.add(ticket);
-            }
-            roundTrip += (Math.min(now - ticket.consentChanged, KEPT_NANOS) - roundTrip) / AVERAGED_ROUND_TRIPS;
-            ticket.consent = Ticket.Consent.GIVEN;
-            ticket.consentChanged = now;
+        if (ticket.consent == Consent.ASKED) {
+            ticket.caller.answeredAfter(now - ticket.consentChangedNanos);
+            change(ticket, Consent.GIVEN, now);
         }
     }
 
-    /// Asks for the calls at the front of a line, if fewer than half of those that start next have been asked for.
-    ///
-    /// @param lines the number of lines that take turns
-    void askAhead(NavigableSet<Ticket<C>> line, int lines, long now) {
-        int wanted = Math.ceilDiv(callsAhead(line.first().function), lines);
-        if (!line.first().isShort()) {
-            wanted = Math.min(wanted, line.size() - 1); // another node may be free before the last one's turn
+    static boolean isOverdue(Ticket<?> ticket, long now) {
+        return ticket.consent == Consent.ASKED
+                && now - ticket.consentChangedNanos >= ANSWER_NANOS + aheadNanos(ticket.caller);
+    }
+
+    private void change(Ticket<C> ticket, Consent next, long now) {
+        if (ticket.state == Ticket.State.WAITING && ticket.line != null) {
+            ticket.line.count(ticket.consent, -1);
+            ticket.line.count(next, 1);
         }
-        int place = 0;
-        boolean asks = false;
-        for (Ticket<C> each : line) {
-            if (place >= wanted || (!asks && place > wanted / 2)) {
-                return;
+        ticket.consent = next;
+        ticket.consentChangedNanos = now;
+    }
+
+    /// Asks for the calls behind one that has left its line, when a third of those that were ready have gone.
+    void askAhead(Ticket<C> granted, Line<C> line, long now) {
+        if (granted.caller.kind != Caller.Kind.PEER || line.size() == 0) {
+            return;
+        }
+        line.starts.add(aheadNanos(granted.caller), granted.arrivedNanos, now);
+        int wanted = callsAhead(line, now);
+        if (line.first().consent.isReturned() || 3L * (line.size() - line.returned) <= 2L * wanted) {
+            for (var all = line.tickets.iterator(); wanted > 0 && line.returned > 0; wanted--) {
+                hasOrAsks(all.next(), now);
             }
-            if (each.consent == Ticket.Consent.RETURNED && !each.askedAhead) {
-                ask(each, now);
-                each.askedAhead = true;
-                asks = true;
-            }
-            place++;
         }
     }
 
-    /// How many calls of a function should be ready to start.
-    int callsAhead(FunctionProfile function) {
-        long work = Math.max(function.work(), FunctionProfile.WORK_MIN_NANOS);
-        if (function.isShort()) {
-            return (int) Math.ceilDiv(processors * Math.max(AHEAD_NANOS, 4 * roundTrip), work);
-        }
-        return function.work() == 0 || work > ROUND_TRIPS_MAX * roundTrip
-                ? 0
-                : (int) Math.ceilDiv(2L * processors * roundTrip, work);
+    private static long aheadNanos(Caller caller) {
+        return Math.max(AHEAD_MIN_NANOS, ROUND_TRIPS_AHEAD * caller.roundTripNanos());
     }
 
-    /// Returns the consents of calls that have not started in time.
-    void expire(long now) {
-        for (Iterator<Ticket<C>> all = given.iterator(); all.hasNext(); ) {
+    /// How many calls of a line should be ready to start.
+    private static int callsAhead(Line<?> line, long now) {
+        Caller caller = line.key.caller();
+        long gap = line.starts.longestGapNanos();
+        if (gap > ROUND_TRIPS_MAX * caller.roundTripNanos()
+                || line.starts.overdueNanos(now) >= KEPT_NANOS + aheadNanos(caller)) {
+            return 0;
+        }
+        // Another node may be free before the turn of the last long calls.
+        return gap > aheadNanos(caller) ? Math.min(line.starts.count(), line.size() / 2) : line.starts.count();
+    }
+
+    /// Returns the consents of calls that will not start soon, and reports that a busy node has become full.
+    void review(Line<C> line, long now) {
+        int kept = 2 * callsAhead(line, now);
+        boolean isFull = line.obstacle.meansFull();
+        int unseen = line.given + (isFull ? line.returnedAsBusy : 0);
+        Iterator<Ticket<C>> all = line.tickets.iterator();
+        for (int place = 0; unseen > 0 && place < reportedMax(line); place++) {
             Ticket<C> each = all.next();
-            if (now - each.consentChanged
-                    >= KEPT_NANOS + (each.askedAhead ? each.function.work() + 4 * roundTrip : 0)) {
-                giveBack(each);
-                all.remove();
+            boolean isGiven = each.consent == Consent.GIVEN;
+            if (isGiven || (isFull && each.consent == Consent.RETURNED_AS_BUSY)) {
+                unseen--;
+                if (!isGiven || (place >= kept && now - each.consentChangedNanos >= KEPT_NANOS)) {
+                    giveBack(each, line, now);
+                }
             }
         }
-    }
-
-    /// Reports an idle processor, to twice as many callers each time.
-    void offer() {
-        for (Object caller : toOffer.stream().limit(offers).toList()) {
-            effects.offer(caller);
-            toOffer.remove(caller);
-            offers++;
-        }
-    }
-
-    boolean hasOffers() {
-        return !toOffer.isEmpty();
-    }
-
-    void forget(Object caller) {
-        toOffer.remove(caller);
     }
 }

@@ -4,11 +4,10 @@ import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /// What one node has learned about the processor time of a function's calls, which is called their work.
 ///
-/// Calls of a function that is not known to compute run without a [Ticket], and only samples show that they compute.
+/// Calls of a function that is not known to compute run without a [Usage], and only samples show that they compute.
 /// From then on each call is measured, until a row of them was light. Only the public methods that a call uses
 /// before it asks the queue are thread-safe.
 public final class FunctionProfile {
@@ -40,13 +39,14 @@ public final class FunctionProfile {
 
     final ConcurrencyLimit limit;
 
-    // Kept by the ProcessorQueue.
+    // Kept by the CallQueue.
     int load;
     int active;
 
     volatile int waiting;
     int exempt;
-    long lastStart;
+    long lastStartNanos;
+    boolean hasWarned;
 
     private final boolean background;
     private final boolean pooled;
@@ -80,11 +80,12 @@ public final class FunctionProfile {
     /// @param pooled whether they run on platform threads
     public FunctionProfile(boolean background, boolean pooled) {
         this.pooled = pooled;
+        this.computes = pooled && !background; // no carriers would limit its first batch
         this.background = background;
         this.limit = new ConcurrencyLimit(!background, pooled);
     }
 
-    /// Whether its calls must ask the [ProcessorQueue] for a processor.
+    /// Whether its calls must ask the [CallQueue] for a processor.
     public boolean computes() {
         return computes;
     }
@@ -93,18 +94,16 @@ public final class FunctionProfile {
         return limit;
     }
 
-    /// Gives a new call a turn, if it need not wait.
-    ///
-    /// @param deadline 0 for none
-    public ConcurrencyLimit.@Nullable Turn tryTurn(long deadline, long now) {
-        return limit.tryTurn(waiting > 0, deadline != 0 && deadline - now <= Ticket.URGENT_NANOS, now);
+    /// Whether its calls need only a slot.
+    public boolean isQuick() {
+        return !computes && !limit.applies();
     }
 
     public boolean hasWaiting() {
         return waiting > 0;
     }
 
-    /// Counts a call that begins without a ticket.
+    /// Counts a call that begins unmeasured.
     public void countCall() {
         calls.increment();
     }
@@ -116,7 +115,7 @@ public final class FunctionProfile {
         }
     }
 
-    /// Takes a sample in which calls without a ticket computed. This also finds calls that are too short to be seen
+    /// Takes a sample in which unmeasured calls computed. This also finds calls that are too short to be seen
     /// twice.
     ///
     /// @param number counts all samples of the node
@@ -153,7 +152,7 @@ public final class FunctionProfile {
 
     /// Takes the time since the last tick.
     void countCrowding(long nanos, int processors) {
-        double share = (double) processors * Ticket.PROCESSOR / Math.max(1, load);
+        double share = (double) processors * Usage.PROCESSOR / Math.max(1, load);
         if (share < CROWDED_SHARE) {
             crowdedNanos = crowdedNanos() + (long) (nanos * (1 - share));
         }
@@ -258,10 +257,7 @@ public final class FunctionProfile {
 
     /// What a new call counts. Less than a processor makes up for the time until a sample finds it waiting.
     int newWeight() {
-        if (!computes && limit.applies()) {
-            return 0;
-        }
-        return !computes ? Ticket.PROCESSOR / 4 : isShort() && oftenWaits() ? Ticket.PROCESSOR / 2 : Ticket.PROCESSOR;
+        return !computes ? 0 : isShort() && oftenWaits() ? Usage.PROCESSOR / 2 : Usage.PROCESSOR;
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // changed only under the lock of the queue

@@ -81,9 +81,16 @@ final class HeapShare {
         return pooled ? (int) ((long) fitting * callsOfLastReading / Math.max(1, calls)) : fitting;
     }
 
-    /// How many fit if they allocate no more, even if none of the new objects is garbage.
-    int fittingOnce(int running) {
-        return (int) ((long) fitting(SHARE_MAX, liveBefore, heap.used()) * running / Math.max(1, calls));
+    /// Whether more calls like the running ones would just fit, if the new objects are garbage.
+    boolean holds(int running, int more) {
+        return (long) fitting(1, liveBefore, heap.live()) * running / Math.max(1, calls) >= running + more;
+    }
+
+    /// How many may run until the next reading: those that fit even if nothing is garbage, or else a few more.
+    int fittingOnce() {
+        return Math.max(
+                fitting(SHARE_MAX, liveBefore, heap.used()),
+                Math.min(calls + 1 + calls / 50, fitting(1, liveBefore, heap.live())));
     }
 
     /// With more than these, the heap would be full.

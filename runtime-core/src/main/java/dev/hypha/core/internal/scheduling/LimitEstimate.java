@@ -4,8 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import java.util.Optional;
-
 /// Finds the number of calls for a [ConcurrencyLimit], which guards it. The number begins at that of the processors,
 /// and grows while that pays, like the window of TCP.
 ///
@@ -20,7 +18,7 @@ import java.util.Optional;
 /// | all only wait, and more of them have taken no longer | doubles; grows fourfold if they take under 100 ms |
 /// | otherwise | grows by a quarter |
 ///
-/// A full heap halves it. It also grows, ever more rarely, while no call ends, because they may wait for each other.
+/// A full heap halves it. [Stalls] raise it while no call ends, because they may wait for each other.
 final class LimitEstimate {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
@@ -41,12 +39,15 @@ final class LimitEstimate {
     private static final int AVERAGED_TICKS = 16;
 
     private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
+    /// A call with less time never waits: the node would learn nothing in the part of it that can be spared.
+    private static final long URGENT_NANOS = SECONDS.toNanos(3);
+
     private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
-    private static final int PATIENCE_DOUBLINGS_MAX = 6;
+
     private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
 
     private final boolean pooled;
-    private final BarrierTrial barrier = new BarrierTrial();
+
     private HeapShare heap;
     private CallTimes times = new CallTimes();
 
@@ -64,7 +65,13 @@ final class LimitEstimate {
     private int begun;
 
     private boolean hasEnds;
-    private int stalls;
+    private int escapes;
+
+    /// How many more calls start beyond the limit, because those that run seem to wait for them.
+    private int toMeet;
+
+    private boolean isMeeting;
+    private boolean hasMet;
 
     /// The part of the processors that the calls have recently left unused at the limit.
     private double idleShare;
@@ -93,19 +100,10 @@ final class LimitEstimate {
 
     // ---- the events of a call
 
-    /// Records a call that finds no room.
-    ///
-    /// @return the time since the call before it
-    long arrived(long now) {
-        long gap = now - arrived;
-        arrived = now;
-        return gap;
-    }
-
     /// @param isNew whether the call has not waited
     void granted(boolean isNew, long now) {
         running++;
-        barrier.granted();
+        toMeet = Math.max(0, toMeet - 1);
         hadArrivals |= isNew;
         arrived = isNew ? now : arrived;
         if (running > calls && isSteady(now)) {
@@ -130,9 +128,11 @@ final class LimitEstimate {
         running--;
         begun--;
         times.add(nanos, beside);
-        barrier.ended(hasRoom());
+        hasMet |= isMeeting && now - progressed < CAUTION_NANOS;
+        toMeet = 0;
+        isMeeting &= !hasRoom();
         hasEnds = true;
-        stalls = 0;
+        escapes = 0;
         progressed = now;
         lastEnd = now;
         if (times.hasQueued()) { // so that the next batch does not begin with the overshoot of this one
@@ -155,16 +155,12 @@ final class LimitEstimate {
         return times.hasQueued() && !hadFullHeap && !hasPrograms && heap.fitting() > running + more;
     }
 
-    boolean hasRoomForUrgent() {
-        return !hadFullHeap && running < heap.barelyFitting();
-    }
-
     /// Whether a call starts although there is no room.
     boolean letsPass(Ticket<?> ticket, long now) {
         return !hadFullHeap
                 && (ticket.passesLimit
-                        || barrier.needsCalls()
-                        || (hasRoomForUrgent() && isUrgent(ticket, now))
+                        || (toMeet > 0 && running < heap.fittingOnce())
+                        || (ticket.timeoutNanos != 0 && running < heap.barelyFitting() && isUrgent(ticket, now))
                         || (ticket.function.waiting <= STEADY_WAITING_MAX
                                 && !ticket.function.computes()
                                 && isSteady(now)));
@@ -177,10 +173,21 @@ final class LimitEstimate {
                 && now - stepped >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
     }
 
-    /// That calls queue elsewhere must show in this batch, because they may ask another service than the last one.
+    /// Whether a longer wait could make a call miss its deadline. It waits for a hundredth of its time, in which the
+    /// first calls show what they need; for a twentieth if they have shown anything; and for a third if more calls are
+    /// known to do harm. Times count only from its own line, because other calls may be for another account or host.
     private boolean isUrgent(Ticket<?> ticket, long now) {
-        boolean hasReason = (times.hasQueued() && hasEnds) || hasPrograms || heap.isTheirs();
-        return ticket.isUrgent(times.recent(), hasReason ? times.longest() : 0, now);
+        long time = ticket.timeoutNanos;
+        boolean knowsTimes = ticket.line != null && ticket.line.hasEnds;
+        boolean doHarm = (knowsTimes && times.hasQueued()) || hasPrograms || heap.isTheirs();
+        boolean haveShown = knowsTimes
+                || doHarm
+                || ticket.function.computes()
+                || heap.surelyFitting() < running + ticket.function.waiting;
+        long spare = doHarm && times.longest() > 0
+                ? Math.min(time / 3, time - 3 * times.longest())
+                : Math.min(time / (haveShown ? 20 : 100), (time - times.recent()) / 4);
+        return time <= URGENT_NANOS || now - ticket.arrivedNanos >= spare;
     }
 
     // ---- adjusting
@@ -227,7 +234,7 @@ final class LimitEstimate {
         function.countCrowding(now - ticked, processors);
         ticked = now;
         computed |= function.load > 0;
-        hadProcessor |= function.load < processors * Ticket.PROCESSOR;
+        hadProcessor |= function.load < processors * Usage.PROCESSOR;
         if (!hasRoom()) {
             idleShare += (Math.max(0, 1 - (double) function.active / processors) - idleShare) / AVERAGED_TICKS;
         }
@@ -277,21 +284,42 @@ final class LimitEstimate {
         }
         if (!isReached) {
             progressed = now;
-        } else {
-            growIfStalled(function, readings, now);
         }
     }
 
-    /// Starts more calls while none ends, because they may wait for each other.
-    private void growIfStalled(FunctionProfile function, Readings readings, long now) {
-        if (reason == LimitReason.HEAP && !pooled) {
-            barrier.beginIfDue(function, heap.fittingOnce(running) - running, now - progressed, readings);
-        }
-        if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.recent()) {
-            stalls = Math.min(stalls + 1, PATIENCE_DOUBLINGS_MAX);
-            boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
-            raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
-        }
+    /// For how long the limit has been reached without an end or a raise. Known only at an adjustment, and else 0.
+    long stalledNanos(long now) {
+        return now == adjusted ? now - progressed : 0;
+    }
+
+    int escapes() {
+        return escapes;
+    }
+
+    long recentCallNanos() {
+        return times.recent();
+    }
+
+    /// Whether calls have once ended just after the rest of their batch had started.
+    boolean hasMet() {
+        return hasMet;
+    }
+
+    /// Once until calls end, because they may as well wait for a resource, and more may keep arriving.
+    boolean heapHoldsMeetingOf(int more) {
+        return reason == LimitReason.HEAP && !pooled && !isMeeting && more > 0 && heap.holds(running, more);
+    }
+
+    void beginMeeting(int more, long now) {
+        isMeeting = true;
+        toMeet = more;
+        progressed = now;
+    }
+
+    void raiseByAnEighth(long now) {
+        escapes++;
+        boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
+        raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
     }
 
     /// Calls that arrive one by one get twice the room that they use.
@@ -402,9 +430,7 @@ final class LimitEstimate {
         return hadFullHeap;
     }
 
-    Optional<ConcurrencyLimit.Reached> reached() {
-        return hasRoom() || reason == LimitReason.PROCESSORS
-                ? Optional.empty()
-                : Optional.of(new ConcurrencyLimit.Reached(calls, reason.describe(heap, times)));
+    ConcurrencyLimit.Reached current() {
+        return new ConcurrencyLimit.Reached(calls, reason, reason.describe(heap, times));
     }
 }

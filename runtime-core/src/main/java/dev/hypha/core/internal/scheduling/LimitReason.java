@@ -1,7 +1,7 @@
 package dev.hypha.core.internal.scheduling;
 
 /// Why a [ConcurrencyLimit] is not higher.
-enum LimitReason {
+public enum LimitReason {
     GROWS,
     PROCESSORS,
     PROGRAMS,
@@ -9,6 +9,11 @@ enum LimitReason {
     HEAP,
     FULL_HEAP,
     QUEUES_ELSEWHERE;
+
+    /// Whether it rests on an estimate that can be wrong, and leave the machine idle.
+    boolean isGuess() {
+        return this == HEAP || this == QUEUES_ELSEWHERE || this == PROGRAM_MEMORY;
+    }
 
     String describe(HeapShare heap, CallTimes times) {
         return switch (this) {

@@ -18,6 +18,11 @@ import java.util.function.Predicate;
 public final class ProgramOwners<C> {
     private final Map<Long, C> byChild = new HashMap<>();
 
+    /// Records an owner that is known.
+    public void started(long child, C call) {
+        byChild.put(child, call);
+    }
+
     /// Forgets the pairs that have ended, and adds new ones.
     ///
     /// @param children the ids of all child processes, which mostly rise with time

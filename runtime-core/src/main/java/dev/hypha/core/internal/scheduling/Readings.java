@@ -19,6 +19,16 @@ public interface Readings {
         USE_ALL_MEMORY
     }
 
+    /// What the running calls of a function are blocked on.
+    enum Blocker {
+        /// All are parked on the same object, such as a latch, and none works for the others.
+        SHARED,
+        /// One computes, or waits for the network or a program, so they need no other call to go on.
+        OUTSIDE,
+        /// Monitors, futures or timers, which may be either.
+        UNKNOWN
+    }
+
     HeapBytes heap();
 
     /// The same as [HeapBytes#used], but cheap enough for the first call of a function.
@@ -26,6 +36,5 @@ public interface Readings {
 
     Programs programsOf(FunctionProfile function);
 
-    /// Whether all running calls of a function are parked on the same object, and none works for the others.
-    boolean shareBlocker(FunctionProfile function);
+    Blocker blockerOf(FunctionProfile function);
 }

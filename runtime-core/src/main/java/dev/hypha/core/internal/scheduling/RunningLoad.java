@@ -1,11 +1,23 @@
 package dev.hypha.core.internal.scheduling;
 
-/// Adds up what the running calls of a node take, and says whether another call fits beside them.
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Samples what the running calls of a node take of its processors, and says whether another call fits beside them.
 ///
 /// Long calls share the processors. Each short function has all of them again, so that it never waits behind long
 /// calls; the operating system then shares the time. Calls of libraries and abandoned ones leave at least one
 /// processor, because they may never end.
-final class RunningLoad {
+///
+/// @param <C> the type that represents calls
+public final class RunningLoad<C> {
     enum Kind {
         SHORT,
         LONG,
@@ -17,7 +29,16 @@ final class RunningLoad {
         static final Part NONE = new Part(Kind.SHORT, 0, false);
     }
 
+    /// The calls of one function in a search.
+    public record Seen(int computing, int begun) {}
+
+    final int processors;
     private final int capacity;
+
+    /// The calls that are sampled. One that only waits is left out until it is found to compute again.
+    final Set<Usage<C>> watched = new LinkedHashSet<>();
+
+    long lastLongStartNanos;
     private int ofShort;
     private int ofLong;
     private int ofBackground;
@@ -26,41 +47,21 @@ final class RunningLoad {
     private int onCarriers;
 
     RunningLoad(int processors) {
-        this.capacity = processors * Ticket.PROCESSOR;
+        this.processors = processors;
+        this.capacity = processors * Usage.PROCESSOR;
     }
 
-    /// Counts a call as it is now.
-    void count(Ticket<?> ticket) {
-        Kind kind = ticket.abandoned || ticket.function.isBackground()
-                ? Kind.BACKGROUND
-                : ticket.isShort() ? Kind.SHORT : Kind.LONG;
+    // ---- who may start
 
-        remove(ticket);
-        ticket.counted = new Part(kind, ticket.weight(), ticket.isActive());
-        add(ticket, 1);
+    /// @param isClaimed whether an earlier long call waits, which smaller ones do not overtake
+    boolean admit(Ticket<C> ticket, boolean isClaimed) {
+        return !ticket.needsProcessor()
+                || (!isClaimed && fitsAsLong(ticket))
+                || (!ticket.isDeclared() && letsPass(ticket.function, ticket.caller.kind == Caller.Kind.STORE));
     }
 
-    void remove(Ticket<?> ticket) {
-        add(ticket, -1);
-        ticket.counted = Part.NONE;
-    }
-
-    private void add(Ticket<?> ticket, int sign) {
-        Part part = ticket.counted;
-        int weight = sign * part.weight;
-        switch (part.kind) {
-            case SHORT -> ofShort += weight;
-            case LONG -> ofLong += weight;
-            case BACKGROUND -> ofBackground += weight;
-        }
-        if (part.kind != Kind.BACKGROUND) {
-            ticket.function.load += weight;
-            ticket.function.active += part.active ? sign : 0;
-            ofPulled += ticket.terms.pulled() ? weight : 0;
-        }
-
-        active += part.active ? sign : 0;
-        onCarriers += part.active && !ticket.function.isPooled() ? sign : 0;
+    private boolean fitsAsLong(Ticket<C> ticket) {
+        return !ticket.isShort() && roomForLong(ticket.weight()) > 0;
     }
 
     /// How many more long calls of a weight fit.
@@ -72,28 +73,205 @@ final class RunningLoad {
         return function.load + function.newWeight() <= capacity;
     }
 
-    /// Whether a call starts whatever the long calls take.
-    boolean letsPass(Ticket<?> ticket) {
-        return !ticket.isDeclared() && letsPass(ticket.function, ticket.terms.pulled());
-    }
-
     /// A function that may turn out to be short gets one call at a time. So do pulled calls, which cannot take turns.
-    boolean letsPass(FunctionProfile function, boolean pulled) {
+    private boolean letsPass(FunctionProfile function, boolean pulled) {
         return function.isShort()
                 ? hasRoomForShort(function)
                 : (!function.isSurelyLong() && function.load == 0) || (pulled && ofPulled == 0);
     }
 
+    /// @param declared the processors that each call declares, or 0
+    int roomToPull(FunctionProfile function, int declared, boolean isClaimed, long now) {
+        if (declared == 0 && !function.computes()) {
+            return Integer.MAX_VALUE;
+        }
+        int room;
+        if (declared == 0 && function.isShort()) {
+            boolean moves = hasRoomForShort(function) || now - function.lastStartNanos < Consents.KEPT_NANOS;
+            room = moves ? shortCallsIn(Consents.AHEAD_MIN_NANOS, function) : 0;
+        } else {
+            room = isClaimed ? 0 : roomForLong(Math.max(1, declared) * Usage.PROCESSOR);
+        }
+        return Math.max(room - function.waiting, declared == 0 && letsPass(function, true) ? 1 : 0);
+    }
+
+    /// How many calls of a short function the processors serve in a time.
+    int shortCallsIn(long nanos, FunctionProfile function) {
+        return (int) Math.ceilDiv(processors * nanos, Math.max(function.work(), FunctionProfile.WORK_MIN_NANOS));
+    }
+
+    // ---- the events of a call
+
+    void grant(Ticket<C> ticket, long now) {
+        if (ticket.needsProcessor()) {
+            lastLongStartNanos = fitsAsLong(ticket) ? now : lastLongStartNanos;
+            Usage<C> usage = usageOf(ticket, now);
+            usage.countWaitAsWork();
+            watched.add(usage);
+            count(usage);
+        }
+    }
+
+    private Usage<C> usageOf(Ticket<C> ticket, long now) {
+        @Nullable Usage<C> usage = ticket.usage;
+        if (usage == null) {
+            usage = new Usage<>(ticket, now);
+            ticket.usage = usage;
+            ticket.function.lastStartNanos = now;
+        }
+        return usage;
+    }
+
+    /// Samples a call that has begun, from now on.
+    ///
+    /// @param hasWaited whether a search has found it blocked since it began
+    /// @param since from when its next sample counts
+    public void watch(Ticket<C> ticket, long beganNanos, boolean hasWaited, long since) {
+        if (ticket.usage == null) {
+            usageOf(ticket, since).began(beganNanos, hasWaited);
+        }
+        Usage<C> usage = usageOf(ticket, since);
+        if (watched.add(usage)) {
+            usage.watchFrom(since);
+            count(usage);
+        }
+    }
+
+    /// Keeps counting a watched call that has an outcome, but whose function has not returned.
+    public void abandon(Ticket<C> ticket) {
+        if (ticket.usage instanceof Usage<C> usage) {
+            usage.abandoned = true;
+            usage.exempt(false);
+        }
+    }
+
+    void leave(Ticket<C> ticket, long now) {
+        if (ticket.usage instanceof Usage<C> usage) {
+            ticket.usage = null;
+            watched.remove(usage);
+            add(usage, -1);
+            usage.exempt(false);
+            usage.end(now);
+        }
+    }
+
+    /// Counts a call as it is now.
+    void count(Usage<C> usage) {
+        Kind kind = usage.abandoned || usage.function.isBackground()
+                ? Kind.BACKGROUND
+                : usage.isShort() ? Kind.SHORT : Kind.LONG;
+        Part part = new Part(kind, usage.weight(), usage.isActive());
+        add(usage, -1);
+        usage.counted = part;
+        add(usage, 1);
+    }
+
+    private void add(Usage<C> usage, int sign) {
+        Part part = usage.counted;
+        int weight = sign * part.weight;
+        switch (part.kind) {
+            case SHORT -> ofShort += weight;
+            case LONG -> ofLong += weight;
+            case BACKGROUND -> ofBackground += weight;
+        }
+        if (part.kind != Kind.BACKGROUND) {
+            usage.function.load += weight;
+            usage.function.active += part.active ? sign : 0;
+            ofPulled += usage.ticket.caller.kind == Caller.Kind.STORE ? weight : 0;
+        }
+        active += part.active ? sign : 0;
+        onCarriers += part.active && !usage.function.isPooled() ? sign : 0;
+    }
+
+    // ---- samples
+
+    /// Finds which of the watched calls use a processor.
+    public void sample(Function<C, Activity> activities, long now) {
+        double speed = speed(active);
+        watched.removeIf(each -> {
+            each.sample(activities.apply(each.ticket.call), speed, now);
+            count(each);
+            return !each.isActive() && each.weight() == 0 && !each.abandoned && !each.ticket.isDeclared();
+        });
+    }
+
+    /// Learns from the calls of a function that are not measured.
+    ///
+    /// @param number counts the node's searches for such calls
+    /// @param nanos the time since the last search
+    /// @param allComputing the calls of all functions that the search has found computing
+    public void sampleUnmeasured(FunctionProfile function, long number, long nanos, Seen seen, int allComputing) {
+        function.sampled(
+                number, (long) (speed(active + allComputing) * nanos * seen.computing), seen.computing, seen.begun);
+    }
+
+    private double speed(int computing) {
+        return (double) processors / Math.max(processors, computing);
+    }
+
+    // ---- reading
+
+    boolean mayBeFreeSoon() {
+        for (Usage<C> each : watched) {
+            if (!each.isLong() && each.counted.weight > 0 && each.function.oftenWaits() && !each.ticket.isDeclared()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean hasIdleProcessor() {
-        return ofShort + ofLong == 0 || ofShort + ofLong + ofBackground + Ticket.PROCESSOR <= capacity;
+        return ofShort + ofLong == 0 || ofShort + ofLong + ofBackground + Usage.PROCESSOR <= capacity;
+    }
+
+    boolean isIdle() {
+        return watched.isEmpty();
     }
 
     /// The number of calls that compute, or are about to.
-    int active() {
+    public int computing() {
         return active;
     }
 
-    int onCarriers() {
+    /// How many of these have virtual threads.
+    public int computingOnCarriers() {
         return onCarriers;
+    }
+
+    /// The abandoned calls that computed at the last sample.
+    public List<C> abandoned() {
+        List<C> calls = new ArrayList<>();
+        for (Usage<C> each : watched) {
+            if (each.abandoned && each.activity().computes()) {
+                calls.add(each.ticket.call);
+            }
+        }
+        return calls;
+    }
+
+    long workOf(List<Line<C>> lines, ToLongFunction<C> atCallers, long now) {
+        Map<FunctionProfile, Ticket<C>> examples = new HashMap<>();
+        Map<FunctionProfile, Long> running = new HashMap<>();
+        for (Usage<C> each : watched) {
+            if (!each.abandoned) {
+                examples.put(each.function, each.ticket);
+                running.merge(
+                        each.function, each.ticket.isDeclared() ? now - each.grantedNanos : each.used(), Math::min);
+            }
+        }
+        double sum = 0;
+        for (Line<C> line : lines) {
+            examples.put(line.first().function, line.first());
+            sum += meanWork(line.first(), running) * line.size();
+        }
+        for (Ticket<C> each : examples.values()) {
+            sum += meanWork(each, running) * (double) atCallers.applyAsLong(each.call);
+        }
+        return (long) sum;
+    }
+
+    private double meanWork(Ticket<C> call, Map<FunctionProfile, Long> running) {
+        return (double) call.function.meanWork(running.getOrDefault(call.function, 0L))
+                * Math.max(1, call.needs.processors());
     }
 }

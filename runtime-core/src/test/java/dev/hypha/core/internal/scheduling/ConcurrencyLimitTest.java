@@ -2,8 +2,6 @@ package dev.hypha.core.internal.scheduling;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Allocates;
@@ -15,7 +13,6 @@ import dev.hypha.core.internal.scheduling.SimulatedWorker.RunsProgram;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +37,7 @@ class ConcurrencyLimitTest {
     @ValueSource(booleans = {false, true})
     void callsThatDownloadAndThenComputeFitTheHeap(boolean withDistantDeadline) {
         if (withDistantDeadline) {
-            worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
+            worker.within = 60_000;
         }
         worker.spawn(function, 100, new Waits(100), new Allocates(36), new Computes(200));
         worker.finish();
@@ -191,11 +188,13 @@ class ConcurrencyLimitTest {
     }
 
     @Test
-    void anUrgentCallGetsItsTurnWithoutTheQueue() {
-        worker.spawn(function, 2, new Waits(100));
-
-        assertNotNull(function.profile.tryTurn(TimeUnit.SECONDS.toNanos(1), 0));
-        assertNull(function.profile.tryTurn(TimeUnit.MINUTES.toNanos(1), 0));
+    void anUrgentCallStartsAtOnce() {
+        worker.within = 60_000;
+        worker.spawn(function, 3, new Waits(100));
+        assertEquals(2, function.running);
+        worker.within = 1_000;
+        worker.spawn(function, 1, new Waits(100));
+        assertEquals(3, function.running);
     }
 
     @Test
@@ -204,7 +203,7 @@ class ConcurrencyLimitTest {
         worker.finish();
         worker.pass(1_000);
         int begun = worker.millis;
-        worker.options = ticket -> ticket.dueAt(worker.now() + TimeUnit.SECONDS.toNanos(20), worker.now());
+        worker.within = 20_000;
         worker.spawn(function, 500, new Waits(19_800));
         worker.finish();
 
@@ -253,7 +252,7 @@ class ConcurrencyLimitTest {
         worker.spawn(function, 2, new Waits(500));
         worker.pass(10);
         worker.megabytes += 600;
-        worker.options = ticket -> ticket.dueAt(worker.now() + TimeUnit.MILLISECONDS.toNanos(within), worker.now());
+        worker.within = within;
         worker.pass(100);
         worker.spawn(function, 2_000, new Waits(time));
         worker.finish();
@@ -263,8 +262,8 @@ class ConcurrencyLimitTest {
 
     @Test
     void aFullHeapHalvesAlsoTheCallsThatPassTheLimitUntilItIsForgotten() {
-        worker.options = Ticket::passLimit;
-        assertEquals(10, worker.queue.heapWasFull(function.profile, 20, true, 0));
+        worker.queue.limits().slowStart(false);
+        assertEquals(10, worker.queue.limits().heapWasFull(function.profile, 20, true, 0));
         worker.spawn(function, 100, new WaitsUntil(() -> function.mostAtOnce >= 100));
         worker.pass(400);
         assertEquals(10, function.running);
@@ -288,9 +287,9 @@ class ConcurrencyLimitTest {
     void aSingleCallPassesABatchThatQueuesElsewhere() {
         worker.spawn(function, 3_000, new Queries(20));
         worker.pass(2_000);
-
-        assertNotNull(function.profile.tryTurn(0, worker.now()));
-        assertNull(function.profile.tryTurn(0, worker.now()));
+        var single = worker.spawn(function, 1, new Waits(5)).getFirst();
+        worker.finish();
+        assertEquals(2_005, single.ended);
     }
 
     @Test
@@ -327,13 +326,13 @@ class ConcurrencyLimitTest {
     @Test
     void whatAnEarlierBatchHasTaughtMissesNoDeadline() {
         for (int calls = 1_500; calls < 2_000; calls += 100) {
-            worker.options = _ -> {};
+            worker.within = 0;
             Function both = new Function();
             worker.spawn(both, calls, new Queries(20));
             worker.finish();
             worker.pass(500);
             int begun = worker.millis;
-            worker.options = ticket -> ticket.dueAt(worker.now() + TimeUnit.SECONDS.toNanos(4), worker.now());
+            worker.within = 4_000;
             worker.spawn(both, 2_000, new Waits(3_500));
             worker.finish();
 

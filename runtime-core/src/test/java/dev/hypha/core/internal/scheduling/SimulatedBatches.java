@@ -9,12 +9,14 @@ import dev.hypha.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
 
 /// Callers that each spawn a batch at once, and workers of unequal size and speed, in virtual time. The decisions are
-/// those of the product: [Picker], [Balancer] and [ProcessorQueue]. A worker knows that the function computes, but not
+/// those of the product: [Picker], [Balancer] and [CallQueue]. A worker knows that the function computes, but not
 /// for how long. If it runs more calls than it has processors, they share them.
 final class SimulatedBatches {
     private static final long DELAY = MILLISECONDS.toNanos(1);
@@ -34,7 +36,7 @@ final class SimulatedBatches {
     private final PriorityQueue<Event> events = new PriorityQueue<>(
             (one, other) -> one.at != other.at ? Long.compare(one.at, other.at) : Long.compare(one.order, other.order));
     private final List<Worker> workers = new ArrayList<>();
-    private final List<Caller> callers = new ArrayList<>();
+    private final List<Client> callers = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
     private final Random random;
     private long now;
@@ -49,7 +51,7 @@ final class SimulatedBatches {
             workers.add(new Worker(i, 1 << random.nextInt(3), 0.5 + 1.5 * random.nextDouble()));
         }
         for (int i = 0; i < callerCount; i++) {
-            callers.add(new Caller());
+            callers.add(new Client());
         }
         int count = callsPerProcessor
                 * workers.stream().mapToInt(each -> each.processors).sum();
@@ -98,14 +100,14 @@ final class SimulatedBatches {
     }
 
     private final class Call {
-        final Caller caller;
+        final Client caller;
         final long sequence;
         double left;
         int runs;
         boolean takenBack;
         Ticket<Call> ticket;
 
-        Call(Caller caller, long sequence, double work) {
+        Call(Client caller, long sequence, double work) {
             this.caller = caller;
             this.sequence = sequence;
             this.left = work;
@@ -118,7 +120,7 @@ final class SimulatedBatches {
         }
     }
 
-    private final class Caller implements Balancer.Nodes<Worker, Call>, PlacementStrategy.Candidates {
+    private final class Client implements Balancer.Nodes<Worker, Call>, PlacementStrategy.Candidates {
         final Balancer<Worker, Call> balancer = new Balancer<>();
         final int[] loads = new int[workers.size()];
 
@@ -168,7 +170,7 @@ final class SimulatedBatches {
         }
 
         @Override
-        public boolean mayMove(Call call, Worker from, Worker to) {
+        public boolean mayMove(Balancer.Move<Worker, Call> move) {
             return true;
         }
 
@@ -183,13 +185,14 @@ final class SimulatedBatches {
         }
     }
 
-    private final class Worker implements Effects<Call> {
+    private final class Worker extends IgnoredEffects<Call> {
         final int index;
         final int processors;
         final double speed;
         final FunctionProfile function = new FunctionProfile(false, false);
-        final ProcessorQueue<Call> queue;
+        final CallQueue<Call> queue;
         final List<Call> running = new ArrayList<>();
+        final Map<Client, Caller> known = new HashMap<>();
         long computedUntil;
         long changes;
 
@@ -197,23 +200,27 @@ final class SimulatedBatches {
             this.index = index;
             this.processors = processors;
             this.speed = speed;
-            this.queue = new ProcessorQueue<>(processors, this, new SimulatedWorker(processors));
+            this.queue = new CallQueue<>(
+                    new CallQueue.Capacity(10_000, 1_000_000, processors, Map.of()),
+                    this,
+                    new SimulatedWorker(processors),
+                    _ -> true);
             function.expectComputing();
         }
 
         void arrive(Call call) {
-            call.ticket = new Ticket<>(call, function, new Ticket.Terms(call.caller, 0, call.sequence, 0, false));
-            if (queue.tryStart(call.ticket, now)) {
-                start(call);
-            } else {
-                queue.enqueue(call.ticket, now);
-            }
-            queue.advance(now);
+            call.ticket = new Ticket<>(
+                    call,
+                    function,
+                    known.computeIfAbsent(call.caller, it -> new Caller(it, Caller.Kind.PEER)),
+                    0,
+                    call.sequence,
+                    Needs.SLOT);
+            queue.enter(call.ticket, false, now);
         }
 
         void tick() {
-            queue.sample(_ -> Activity.COMPUTES, now);
-            queue.adjustLimits(now);
+            queue.tick(_ -> Activity.COMPUTES, true, now);
             queue.advance(now);
             after(TICK, this::tick);
         }
@@ -240,6 +247,7 @@ final class SimulatedBatches {
         private void end(Call call) {
             change(() -> running.remove(call));
             queue.leave(call.ticket, now);
+            queue.slots().giveBack();
             queue.advance(now);
             send(() -> {
                 call.caller.loads[index]--;
@@ -251,15 +259,15 @@ final class SimulatedBatches {
         public void start(Call call) {
             call.runs++;
             call.ticket.begins(now);
-            call.ticket.turn.begin(now);
+
             change(() -> running.add(call));
         }
 
         @Override
-        public void reportQueued(Call call) {
+        public void reportQueued(Call call, boolean isFull) {
             send(() -> {
-                call.caller.balancer.busy(this);
-                call.caller.balancer.add(call, this, "any", 0);
+                call.caller.balancer.queuedAt(this, isFull);
+                call.caller.balancer.add(call, this, "any", 0, isFull);
             });
         }
 
@@ -279,8 +287,8 @@ final class SimulatedBatches {
         }
 
         @Override
-        public void offer(Object to) {
-            Caller caller = (Caller) to;
+        public void offerProcessor(Object to) {
+            Client caller = (Client) to;
             send(() -> {
                 caller.balancer.idle(this);
                 caller.balancer.planFor(caller, this, now).forEach(caller::move);

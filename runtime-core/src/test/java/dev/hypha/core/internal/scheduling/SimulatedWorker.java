@@ -3,16 +3,19 @@ package dev.hypha.core.internal.scheduling;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.spi.NeedResources;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /// One node with a heap of 1,000 MB, in virtual time. Its calls are lists of steps that wait, compute, allocate, or use
-/// a pool of ten connections.
-final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
+/// a pool of ten connections or the lock of an account.
+final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> implements Readings {
     private static final int TICK_MILLIS = 20;
     private static final int CONNECTIONS = 10;
 
@@ -25,6 +28,10 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
     record RunsProgram(int millis) implements Step {}
 
     record Queries(int millis) implements Step {}
+
+    record Books(int account, int millis) implements Step {}
+
+    record Polls(BooleanSupplier condition) implements Step {}
 
     record Allocates(int megabytes) implements Step {}
 
@@ -56,21 +63,27 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
         private final Ticket<Call> ticket;
         private final int arrived = millis;
         private double done;
-        private boolean isMeasured;
+
         private int megabytes;
         private long started;
+        int ended;
 
         private Call(Function function, List<Step> steps) {
             this.function = function;
             this.steps = new ArrayDeque<>(steps);
-            this.ticket = new Ticket<>(this, function.profile, new Ticket.Terms("caller", 0, millis, 0, false));
+            this.ticket = new Ticket<>(this, function.profile, caller, 0, ++sequence, needs);
         }
     }
 
-    final ProcessorQueue<Call> queue;
+    private record Answer(Call call, int millis) {}
+
+    final CallQueue<Call> queue;
+    final List<String> warnings = new ArrayList<>();
+    private final Caller caller = new Caller("caller", Caller.Kind.PEER);
+    private long sequence;
     private final int processors;
     private final List<Call> running = new ArrayList<>();
-    private final Deque<Call> asked = new ArrayDeque<>();
+    private final Deque<Answer> asked = new ArrayDeque<>();
     private int open;
     int millis;
     int megabytes = 30;
@@ -82,29 +95,42 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
     /// New objects count as live only when they have filled this much.
     int youngMegabytes = 1;
 
-    /// Applied to the ticket of each new call.
-    Consumer<Ticket<Call>> options = _ -> {};
+    int roundTrip;
+
+    // For each new call.
+    int within;
+    Needs needs = Needs.SLOT;
 
     SimulatedWorker(int processors) {
+        this(processors, 10_000);
+    }
+
+    SimulatedWorker(int processors, int slots) {
         this.processors = processors;
-        this.queue = new ProcessorQueue<>(processors, this, this);
+        this.queue = new CallQueue<>(
+                new CallQueue.Capacity(
+                        slots, 1_000_000, processors, Map.of("licence", 1_000L, NeedResources.MEMORY, 750L << 20)),
+                this,
+                this,
+                _ -> true);
     }
 
     long now() {
         return MILLISECONDS.toNanos(millis);
     }
 
-    void spawn(Function function, int count, Step... steps) {
+    List<Call> spawn(Function function, int count, Step... steps) {
+        List<Call> calls = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Call call = new Call(function, List.of(steps));
             open++;
-            options.accept(call.ticket);
-            if (queue.tryStart(call.ticket, now())) {
-                start(call);
-            } else {
-                queue.enqueue(call.ticket, now());
+            if (within > 0) {
+                call.ticket.dueIn(MILLISECONDS.toNanos(within));
             }
+            assertTrue(queue.enter(call.ticket, false, now()));
+            calls.add(call);
         }
+        return calls;
     }
 
     void finish() {
@@ -122,22 +148,21 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
                 running.stream()
                         .filter(each -> each.steps.peek() instanceof Computes)
                         .forEach(this::measure);
-                queue.sample(each -> each.steps.peek() instanceof Computes ? Activity.COMPUTES : Activity.WAITS, now());
-                queue.adjustLimits(now());
+                queue.tick(
+                        each -> each.steps.peek() instanceof Computes ? Activity.COMPUTES : Activity.WAITS,
+                        true,
+                        now());
             }
-            for (queue.advance(now()); !asked.isEmpty(); queue.advance(now())) {
-                queue.consented(asked.remove().ticket, now());
+            for (queue.advance(now()); !asked.isEmpty() && asked.element().millis <= millis; queue.advance(now())) {
+                queue.consented(asked.remove().call.ticket, now());
             }
         }
     }
 
     /// A node measures a call of a function that is not known to compute only when it finds it computing.
     private void measure(Call call) {
-        if (!call.isMeasured) {
-            call.isMeasured = true;
-            call.ticket.began(call.started, now() - call.started > MILLISECONDS.toNanos(TICK_MILLIS));
-        }
-        queue.watch(call.ticket, now());
+        queue.processors()
+                .watch(call.ticket, call.started, now() - call.started > MILLISECONDS.toNanos(TICK_MILLIS), now());
     }
 
     private long busy() {
@@ -150,12 +175,15 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
     private void work() {
         double speed = (double) processors / Math.max(processors, busy());
         int connections = 0;
+        Set<Integer> locked = new HashSet<>();
         for (Call call : running) {
             boolean isDone = switch (call.steps.element()) {
                 case Waits(int time) -> advance(call, 1) >= time;
                 case Computes(int time) -> advance(call, speed) >= time;
                 case RunsProgram(int time) -> advance(call, speed) >= time;
                 case Queries(int time) -> connections++ < CONNECTIONS && advance(call, 1) >= time;
+                case Books(int account, int time) -> locked.add(account) && advance(call, 1) >= time;
+                case Polls(var condition) -> condition.getAsBoolean();
                 case WaitsUntil(var condition) -> condition.getAsBoolean();
                 case KeepsPerThread(int size) -> {
                     megabytes += size * (call.function.mostAtOnce - call.function.threads);
@@ -188,6 +216,8 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
         call.function.running--;
         call.function.lastEnd = millis;
         open--;
+        call.ended = millis;
+        queue.slots().giveBack();
         return true;
     }
 
@@ -198,25 +228,18 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
         call.started = now();
         function.mostAtOnce = Math.max(function.mostAtOnce, ++function.running);
         function.longestDelay = Math.max(function.longestDelay, millis - call.arrived);
-        if (function.profile.computes()) {
-            call.isMeasured = true;
-            call.ticket.begins(now());
-        }
-        if (call.ticket.turn != null) {
-            call.ticket.turn.begin(now());
-        }
+        call.ticket.begins(now());
     }
-
-    @Override
-    public void reportQueued(Call call) {}
 
     @Override
     public void ask(Call call) {
-        asked.add(call);
+        asked.add(new Answer(call, millis + roundTrip));
     }
 
     @Override
-    public void offer(Object caller) {}
+    public void warnOfLimit(Call call, ConcurrencyLimit.Reached limit) {
+        warnings.add(limit.reason());
+    }
 
     @Override
     public HeapBytes heap() {
@@ -242,9 +265,16 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
     }
 
     @Override
-    public boolean shareBlocker(FunctionProfile function) {
-        return running.stream()
+    public Blocker blockerOf(FunctionProfile function) {
+        List<Step> steps = running.stream()
                 .filter(each -> each.function.profile.equals(function))
-                .allMatch(each -> each.steps.peek() instanceof WaitsUntil);
+                .map(each -> each.steps.element())
+                .toList();
+        if (steps.stream().allMatch(WaitsUntil.class::isInstance)) {
+            return Blocker.SHARED;
+        }
+        return steps.stream().allMatch(each -> each instanceof Polls || each instanceof Waits)
+                ? Blocker.UNKNOWN
+                : Blocker.OUTSIDE;
     }
 }

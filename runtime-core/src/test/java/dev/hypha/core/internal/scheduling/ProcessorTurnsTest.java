@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.spi.NeedResources;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,11 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A node with two processors, in virtual time. The first letter of a call's name is its caller.
-class ProcessorQueueTest implements Effects<String> {
-    private final ProcessorQueue<String> queue = new ProcessorQueue<>(2, this, new SimulatedWorker(2));
+class ProcessorTurnsTest extends IgnoredEffects<String> {
+    private final CallQueue<String> queue = new CallQueue<>(
+            new CallQueue.Capacity(10_000, 10_000, 2, Map.of()), this, new SimulatedWorker(2), _ -> true);
+    private final Map<Character, Caller> callers = new HashMap<>();
     private final Map<String, Ticket<String>> tickets = new HashMap<>();
     private final List<String> running = new ArrayList<>();
     private final List<String> reported = new ArrayList<>();
@@ -26,6 +30,11 @@ class ProcessorQueueTest implements Effects<String> {
     private long now = -MILLISECONDS.toNanos(5_000);
     private final FunctionProfile render = taking(500, 0);
 
+    @BeforeEach
+    void leaveOutTheLimitsOfFunctions() {
+        queue.limits().slowStart(false);
+    }
+
     @Override
     public void start(String call) {
         running.add(call);
@@ -33,7 +42,7 @@ class ProcessorQueueTest implements Effects<String> {
     }
 
     @Override
-    public void reportQueued(String call) {
+    public void reportQueued(String call, boolean isFull) {
         reported.add(call);
     }
 
@@ -45,7 +54,7 @@ class ProcessorQueueTest implements Effects<String> {
     }
 
     @Override
-    public void offer(Object caller) {
+    public void offerProcessor(Object caller) {
         offers.add(caller);
     }
 
@@ -62,17 +71,17 @@ class ProcessorQueueTest implements Effects<String> {
         tickets.put(
                 call,
                 new Ticket<>(
-                        call, function, new Ticket.Terms(call.charAt(0), priority, tickets.size(), declared, false)));
-        tickets.get(call).passLimit();
+                        call,
+                        function,
+                        callers.computeIfAbsent(call.charAt(0), id -> new Caller(id, Caller.Kind.PEER)),
+                        priority,
+                        tickets.size(),
+                        declared == 0 ? Needs.SLOT : Needs.of(Map.of(NeedResources.PROCESSORS, (long) declared))));
         return tickets.get(call);
     }
 
     private void arrive(Ticket<String> ticket) {
-        if (queue.tryStart(ticket, now)) {
-            start(ticket.call);
-        } else {
-            queue.enqueue(ticket, now);
-        }
+        queue.enter(ticket, false, now);
         advance();
     }
 
@@ -91,8 +100,7 @@ class ProcessorQueueTest implements Effects<String> {
     private void pass(long millis) {
         for (long i = 0; i < millis; i += 20) {
             now += MILLISECONDS.toNanos(20);
-            queue.sample(activities, now);
-            queue.adjustLimits(now);
+            queue.tick(activities, true, now);
             advance();
         }
     }
@@ -163,7 +171,8 @@ class ProcessorQueueTest implements Effects<String> {
             for (int i = 0; i < callsPerSample; i++) {
                 function.countCall();
             }
-            queue.sampleUnlimited(function, sample, MILLISECONDS.toNanos(20), new ProcessorQueue.Seen(2, begun), 2);
+            queue.processors()
+                    .sampleUnmeasured(function, sample, MILLISECONDS.toNanos(20), new RunningLoad.Seen(2, begun), 2);
         }
         return function.computes();
     }
@@ -213,15 +222,14 @@ class ProcessorQueueTest implements Effects<String> {
     @Test
     void librariesAndAbandonedCallsCountButLeaveOneProcessor() {
         Ticket<String> worker = ticket("graph", new FunctionProfile(true, false), 0, 0);
-        worker.began(now, false);
-        queue.watch(worker, now);
+        queue.processors().watch(worker, now, false, now);
         pass(40);
         arrive("a", 5, render);
         assertEquals(List.of("a1"), running);
-        queue.abandon(tickets.get("a1"), now);
+        queue.processors().abandon(tickets.get("a1"));
         pass(40);
         assertEquals(List.of("a1", "a2"), running);
-        assertEquals(List.of("a1"), queue.abandoned());
+        assertEquals(List.of("a1"), queue.processors().abandoned());
     }
 
     @Test
@@ -239,8 +247,8 @@ class ProcessorQueueTest implements Effects<String> {
         arrive("a", 10, taking(40, 0));
         pass(40);
         endOldest();
-        assertTrue(queue.hasConsent(tickets.get("a4")));
-        assertFalse(queue.hasConsent(tickets.get("a5")));
+        assertEquals(Ticket.Consent.GIVEN, tickets.get("a4").consent);
+        assertTrue(tickets.get("a5").consent.isReturned());
         reported.clear();
         pass(200);
         assertEquals(List.of("a4"), reported);
@@ -253,7 +261,7 @@ class ProcessorQueueTest implements Effects<String> {
         arrive("a", 1, pooled);
         arrive("b", 1, render);
 
-        assertEquals(2, queue.computing());
-        assertEquals(1, queue.computingOnCarriers());
+        assertEquals(2, queue.processors().computing());
+        assertEquals(1, queue.processors().computingOnCarriers());
     }
 }

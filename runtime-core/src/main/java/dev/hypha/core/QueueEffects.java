@@ -1,0 +1,139 @@
+package dev.hypha.core;
+
+import dev.hypha.core.internal.callee.CalleeState;
+import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
+import dev.hypha.core.internal.scheduling.Effects;
+import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/// Collects the decisions of the [NodeQueue] under its lock, and performs them after it, in their order: sending a
+/// frame can run any other part of the node.
+final class QueueEffects implements Effects<Execution> {
+    private static final Logger LOG = NodeLog.of(QueueEffects.class);
+
+    private final NodeParts node;
+    private final Queue<Runnable> due = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean performing = new AtomicBoolean();
+    private final ErrorGuard guard = new ErrorGuard("the start of calls");
+
+    /// The callers that have reports or questions waiting, which share one write. Used by the thread that performs.
+    private final Set<StartConsent> unflushed = new HashSet<>();
+
+    private final Runnable flushing = this::flush;
+
+    QueueEffects(NodeParts node) {
+        this.node = node;
+    }
+
+    @Override
+    public void start(Execution call) {
+        Runnable start = () -> {
+            if (call instanceof LocalExecution here) {
+                node.balancing().stopsWaiting(here.spawned());
+            }
+            node.executions().admission().startThread(call);
+        };
+        if (call.ticket instanceof Ticket<Execution> ticket
+                && ticket.hasResources()
+                && !call.state().holds(CalleeState.RESOURCES)) {
+            call.resourcesChanged(true);
+            call.state().hold(CalleeState.RESOURCES);
+        }
+        call.state().hold(call.ungated ? 0 : CalleeState.SLOT);
+        call.state().leave(Wait.QUEUE);
+        due.add(start);
+    }
+
+    @Override
+    public void reportQueued(Execution call, boolean isFull) {
+        due.add(() -> {
+            if (call instanceof RemoteExecution remote) {
+                consentOf(remote).reportQueued(remote, isFull);
+            } else if (call instanceof LocalExecution here) {
+                here.reportQueued(isFull);
+            }
+        });
+    }
+
+    @Override
+    public void ask(Execution call) {
+        due.add(() -> {
+            if (call instanceof RemoteExecution remote
+                    && node.executions().admission().checkWaiting(call)) {
+                consentOf(remote).ask(remote);
+            }
+        });
+    }
+
+    private StartConsent consentOf(RemoteExecution call) {
+        StartConsent consent = call.session().consent;
+        unflushed.add(consent);
+        return consent;
+    }
+
+    private void flush() {
+        unflushed.forEach(StartConsent::flush);
+        unflushed.clear();
+    }
+
+    @Override
+    public void offerProcessor(Object caller) {
+        due.add(
+                caller instanceof StartConsent consent
+                        ? consent::offerProcessor
+                        : () -> node.balancing().idle(null));
+    }
+
+    @Override
+    public void offerRoom(Object caller, Map<String, Long> resources) {
+        if (caller instanceof StartConsent consent) {
+            due.add(() -> consent.offerRoom(resources));
+        }
+    }
+
+    @Override
+    public void warnOfLimit(Execution call, ConcurrencyLimit.Reached limit) {
+        due.add(() -> LOG.warn(
+                "HYP-RUN-022 node {} has held calls of {} back for seconds, and runs {} at once: {}. If more should run,"
+                        + " declare their number with maxPerNode, or set slow-start: false",
+                node.id(),
+                call.function().name(),
+                limit.calls(),
+                limit.reason()));
+    }
+
+    /// Performs the effects, unless another thread is doing so.
+    void perform() {
+        while (!due.isEmpty() && performing.compareAndSet(false, true)) {
+            try {
+                for (@Nullable Runnable next = due.poll(); next != null; next = due.poll()) {
+                    perform(next);
+                }
+                if (!unflushed.isEmpty()) {
+                    perform(flushing);
+                }
+
+            } finally {
+                performing.set(false);
+            }
+        }
+    }
+
+    private void perform(Runnable effect) {
+        try {
+            ErrorGuard.untilMemory(effect);
+        } catch (RuntimeException e) {
+            guard.failed(e); // it concerns another call than that of this thread
+        }
+    }
+}

@@ -1,0 +1,370 @@
+package dev.hypha.core.internal.scheduling;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// The one place where the calls of a node wait, and the decision when each starts. Not thread-safe.
+///
+/// A call [enters][#enter], and holds nothing while it waits. [#advance] goes through the [Line]s in their order, and
+/// grants the first call without an [Obstacle] all that it needs at once. It starts when it has its caller's
+/// [consent][Consents]. Its processor and its turn are free when its [function has ended][#functionEnded], and its
+/// resources when it [leaves][#leave]. The owner calls [#advance] after any other event.
+///
+/// Quick calls take one of the [Slots] and never come here, unless they are found to be slow.
+///
+/// Each method may be repeated after an `OutOfMemoryError`. Those of each call use no streams, which would stay
+/// interpreted for the whole first batch.
+///
+/// @param <C> the type that represents calls
+public final class CallQueue<C> {
+    /// What a node has.
+    ///
+    /// @param length how many calls may wait for a slot, and how many for resources
+    public record Capacity(int slots, int length, int processors, Map<String, Long> resources) {}
+
+    private final int length;
+    private final Effects<C> effects;
+    private final Predicate<C> isReady;
+    private final Slots slots;
+    private final Resources<C> resources;
+    private final RunningLoad<C> processors;
+    private final FunctionLimits<C> limits;
+    private final Offers offers;
+    private final Consents<C> consents;
+    private final Stalls<C> stalls;
+    private final WaitingLines<C> lines = new WaitingLines<>();
+    private final ProcessTurns<C> processTurns = new ProcessTurns<>();
+    private final Set<Ticket<C>> granted = new LinkedHashSet<>();
+
+    /// The call whose grant a full heap has interrupted, if any.
+    private @Nullable Ticket<C> chosen;
+
+    /// @param isReady the conditions that the node keeps itself; it must advance the queue when one becomes true
+    public CallQueue(Capacity capacity, Effects<C> effects, Readings readings, Predicate<C> isReady) {
+        this.length = capacity.length;
+        this.effects = effects;
+        this.isReady = isReady;
+        this.slots = new Slots(capacity.slots);
+        this.resources = new Resources<>(capacity.resources);
+        this.processors = new RunningLoad<>(capacity.processors);
+        this.limits = new FunctionLimits<>(capacity.processors, readings, effects);
+        this.offers = new Offers(effects);
+        this.consents = new Consents<>(effects, offers);
+        this.stalls = new Stalls<>(processors, limits, resources, readings);
+    }
+
+    // ---- the events of a call
+
+    /// Starts a new call, or lets it wait.
+    ///
+    /// @param rejecting whether it does not want to wait for what it declares
+    /// @return false if it is rejected
+    public boolean enter(Ticket<C> ticket, boolean rejecting, long now) {
+        if (ticket.state == Ticket.State.NEW) {
+            lineUp(ticket, now);
+        }
+        advance(now);
+        if (ticket.state == Ticket.State.WAITING && ticket.line instanceof Line<C> line) {
+            if (isRejected(ticket, line, rejecting)) {
+                leave(ticket, now);
+            } else {
+                consents.arrived(ticket, line, now);
+            }
+        }
+        return ticket.state != Ticket.State.OVER;
+    }
+
+    /// Processors and the limits of functions reject no call for which the node has a slot and the resources.
+    private boolean isRejected(Ticket<C> ticket, Line<C> line, boolean rejecting) {
+        boolean isShort = line.obstacle == Obstacle.RESOURCES || resources.areShortFor(ticket);
+        if (rejecting
+                && line.obstacle != Obstacle.NOT_READY
+                && (isShort || (ticket.isDeclared() && line.obstacle.meansBusy()))) {
+            return true;
+        }
+        return lines.size() > length
+                && waitingLike(ticket.hasResources()) - length
+                        > (isShort || line.obstacle.meansFull() ? 0 : slots.free());
+    }
+
+    private int waitingLike(boolean withResources) {
+        return lines.size(each -> each.first().hasResources() == withResources);
+    }
+
+    private void lineUp(Ticket<C> ticket, long now) {
+        if (ticket.state == Ticket.State.NEW) {
+            ticket.arrivedNanos = ticket.consentChangedNanos = now;
+            ticket.passesLimit = limits.arePassedBy(ticket.needs);
+        }
+        resources.want(ticket);
+        lines.add(ticket);
+    }
+
+    /// Decides again on a call whose thread has not begun its function, because the node has just found that this
+    /// function is not as light as it seemed.
+    public void reconsider(Ticket<C> ticket, long now) {
+        if (ticket.state == Ticket.State.NEW || ticket.state == Ticket.State.RUNNING) {
+            lineUp(ticket, now);
+            ticket.hasSlot = true;
+        }
+        revoke(ticket, now);
+    }
+
+    /// Records the answer to [Effects#ask].
+    public void consented(Ticket<C> ticket, long now) {
+        consents.received(ticket, now);
+        startIfConsented(ticket, now);
+    }
+
+    /// Frees the processor and the turn of a call.
+    ///
+    /// @return whether so many short calls wait behind it that its outcome is in no hurry
+    public boolean functionEnded(Ticket<C> ticket, long now) {
+        boolean manyFollow = ticket.usage instanceof Usage<C> usage
+                && usage.isShort()
+                && ticket.line != null
+                && ticket.line.size() > 2 * processors.shortCallsIn(Consents.AHEAD_MIN_NANOS, ticket.function);
+        processors.leave(ticket, now);
+        limits.endTurn(ticket, now);
+        processTurns.ended(ticket, now);
+        return manyFollow;
+    }
+
+    /// Removes a call, whether it waits or has run.
+    public void leave(Ticket<C> ticket, long now) {
+        lines.remove(ticket, Ticket.State.OVER);
+        resources.leave(ticket);
+        revoke(ticket, now);
+    }
+
+    private void revoke(Ticket<C> ticket, long now) {
+        granted.remove(ticket);
+        if (ticket.hasSlot) {
+            ticket.hasSlot = false;
+            slots.giveBackUnused();
+        }
+        functionEnded(ticket, now);
+    }
+
+    /// Forgets a caller that is gone.
+    public void forget(Caller caller) {
+        offers.forget(caller);
+    }
+
+    // ---- the decision
+
+    /// Starts the calls that meet all conditions, and reports an idle processor.
+    public void advance(long now) {
+        while (chosen != null || choose(now)) {
+            grantChosen(now);
+        }
+        if (!offers.isEmpty() && processors.hasIdleProcessor() && waiting(Obstacle::meansBusy) == 0) {
+            offers.offerProcessor();
+        }
+    }
+
+    /// Finds the next call to start, or else the obstacle of each line.
+    private boolean choose(long now) {
+        List<Line<C>> inOrder = lines.inOrder();
+        processTurns.reorder(inOrder, resources);
+        resources.clearClaims();
+        boolean isProcessorClaimed = false;
+        boolean isSlotClaimed = false;
+        for (Line<C> line : inOrder) {
+            Ticket<C> next = limits.nextOf(line, now);
+            @Nullable Obstacle obstacle = tryChoose(next, isProcessorClaimed, isSlotClaimed, now);
+            if (obstacle == null) {
+                return true;
+            }
+            isProcessorClaimed |= obstacle == Obstacle.PROCESSOR && !next.isShort();
+            isSlotClaimed |= obstacle == Obstacle.SLOT;
+            if (obstacle == Obstacle.PROCESSOR || obstacle == Obstacle.SLOT) {
+                resources.claim(next);
+            } else if (obstacle == Obstacle.RESOURCES && resources.claim(next)) {
+                line.keepTurn();
+            }
+            line.obstacle = obstacle.meansBusy() && slots.taken() >= slots.limit() ? Obstacle.SLOT : obstacle;
+        }
+        if (!isSlotClaimed) {
+            slots.wantNone();
+        }
+        return false;
+    }
+
+    /// Checks all conditions of a start. The slot comes last, because quick calls take slots at any moment.
+    ///
+    /// @return null if the call is chosen
+    private @Nullable Obstacle tryChoose(
+            Ticket<C> ticket, boolean isProcessorClaimed, boolean isSlotClaimed, long now) {
+        if (!isReady.test(ticket.call)) {
+            return Obstacle.NOT_READY;
+        }
+        if (Consents.isOverdue(ticket, now)) {
+            return Obstacle.CONSENT;
+        }
+        if (!resources.areFreeFor(ticket)) {
+            return Obstacle.RESOURCES;
+        }
+        if (!limits.admit(ticket, now)) {
+            return Obstacle.FUNCTION_LIMIT;
+        }
+        if (!processors.admit(ticket, isProcessorClaimed)) {
+            return Obstacle.PROCESSOR;
+        }
+        if (ticket.needs.slot() && (isSlotClaimed || !slots.takeOrWant())) {
+            return Obstacle.SLOT;
+        }
+        ticket.hasSlot = ticket.needs.slot();
+        chosen = ticket;
+        return null;
+    }
+
+    private void grantChosen(long now) {
+        Ticket<C> ticket = Objects.requireNonNull(chosen);
+        if (ticket.state == Ticket.State.WAITING) {
+            granted.add(ticket);
+            resources.take(ticket);
+            limits.grant(ticket, now);
+            processors.grant(ticket, now);
+            processTurns.granted(ticket, now);
+            lines.remove(ticket, Ticket.State.GRANTED);
+        }
+        startIfConsented(ticket, now);
+        chosen = null;
+        consents.askAhead(ticket, Objects.requireNonNull(ticket.line), now);
+    }
+
+    private void startIfConsented(Ticket<C> ticket, long now) {
+        if (ticket.state == Ticket.State.GRANTED && consents.hasOrAsks(ticket, now)) {
+            effects.start(ticket.call);
+            ticket.state = Ticket.State.RUNNING;
+            ticket.hasSlot = false;
+            granted.remove(ticket);
+        }
+    }
+
+    // ---- time
+
+    /// Samples the running calls, adjusts the limits, ends stalls, and reports to callers. Called every 20 ms.
+    ///
+    /// @param acceptsCalls whether the node is ready for the calls of others
+    public void tick(Function<C, Activity> activities, boolean acceptsCalls, long now) {
+        processors.sample(activities, now);
+        limits.adjust(now);
+        for (Ticket<C> each : new ArrayList<>(granted)) {
+            if (Consents.isOverdue(each, now)) {
+                lineUp(each, now);
+                revoke(each, now);
+            }
+        }
+        advance(now);
+        resources.clearClaims();
+        for (Ticket<C> each : stalls.escape(lines.all(), activities, now)) {
+            if (tryChoose(each, false, false, now) == null) {
+                grantChosen(now);
+            }
+        }
+        for (Line<C> each : lines.all()) {
+            consents.review(each, now);
+            limits.warnIfHeld(each, now);
+        }
+        offers.offerRoom(acceptsCalls ? slots.free() : 0, resources);
+    }
+
+    /// Whether an early sample is likely to find a free processor for a call that waits.
+    public boolean needsSampleSoon() {
+        return lines.size() > 0 && processors.mayBeFreeSoon() && waiting(Obstacle::meansBusy) > 0;
+    }
+
+    // ---- reading
+
+    public Slots slots() {
+        return slots;
+    }
+
+    public Resources<C> resources() {
+        return resources;
+    }
+
+    public RunningLoad<C> processors() {
+        return processors;
+    }
+
+    public FunctionLimits<C> limits() {
+        return limits;
+    }
+
+    /// Whether the passing of time would change nothing.
+    public boolean isIdle() {
+        return lines.size() == 0 && granted.isEmpty() && processors.isIdle() && limits.isIdle() && offers.isEmpty();
+    }
+
+    /// Whether a new call without resources would be rejected.
+    public boolean isFull() {
+        return waitingLike(false) - length >= slots.free();
+    }
+
+    /// How many calls the node should pull from a store, as they would start at once or within moments.
+    public int roomToPull(FunctionProfile function, Needs needs, long now) {
+        boolean isClaimed = lines.size(each ->
+                        each.obstacle == Obstacle.PROCESSOR && !each.first().isShort())
+                > 0;
+        int reserved = !resources.fit(needs.resources()) ? 0 : needs.reserves() ? 1 : Integer.MAX_VALUE;
+        return Math.min(
+                Math.min(slots.free(), reserved),
+                Math.min(
+                        limits.room(function, needs),
+                        processors.roomToPull(function, needs.processors(), isClaimed, now)));
+    }
+
+    /// What a call waits for; empty if it has left the queue.
+    public Optional<Obstacle> obstacleOf(Ticket<C> ticket) {
+        return switch (ticket.state) {
+            case WAITING -> Optional.ofNullable(ticket.line).map(limits::shownObstacle);
+            case GRANTED -> Optional.of(Obstacle.CONSENT);
+            case NEW, RUNNING, OVER -> Optional.empty();
+        };
+    }
+
+    /// The number of calls that wait, and hold nothing.
+    public int waiting() {
+        return lines.size();
+    }
+
+    private int waiting(Predicate<Obstacle> which) {
+        return lines.size(each -> which.test(each.obstacle));
+    }
+
+    public List<C> waitingCalls() {
+        return lines.all().stream()
+                .flatMap(each -> each.tickets.stream())
+                .map(each -> each.call)
+                .toList();
+    }
+
+    /// The waiting calls of one line.
+    public record Backlog<C>(C first, int calls, Obstacle obstacle) {}
+
+    /// The lines in the order of their turns.
+    public List<Backlog<C>> backlogs() {
+        return lines.inOrder().stream()
+                .map(each -> new Backlog<>(each.first().call, each.size(), limits.shownObstacle(each)))
+                .toList();
+    }
+
+    /// Estimates the processor time of the waiting calls.
+    ///
+    /// @param atCallers how many more calls of the same function wait elsewhere; asked once for each function
+    public long waitingWork(long now, ToLongFunction<C> atCallers) {
+        return processors.workOf(lines.all(), atCallers, now);
+    }
+}

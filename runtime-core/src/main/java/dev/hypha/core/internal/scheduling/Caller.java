@@ -1,0 +1,57 @@
+package dev.hypha.core.internal.scheduling;
+
+import java.util.concurrent.TimeUnit;
+
+/// Where some calls of a [CallQueue] come from. Callers take turns.
+public final class Caller {
+    private static final long ROUND_TRIP_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /// A later answer shows a pause of the caller, and not its distance.
+    private static final long ROUND_TRIP_MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final int AVERAGED_ROUND_TRIPS = 8;
+
+    /// How a caller takes part in the [Consents].
+    public enum Kind {
+        /// The node itself, which needs no message to know what has started.
+        OWN,
+        /// The same for calls that the node has pulled from a store, where the others wait.
+        STORE,
+        PEER,
+        /// A node that cannot take a consent back, and so is asked only at a call's turn.
+        OLDER_PEER
+    }
+
+    private final Object id;
+    final Kind kind;
+
+    // Kept by the WaitingLines.
+    long turn;
+    int lines;
+
+    private long roundTripNanos = ROUND_TRIP_MIN_NANOS;
+    private int answers;
+
+    /// @param id what the [Effects] know it by
+    public Caller(Object id, Kind kind) {
+        this.id = id;
+        this.kind = kind;
+    }
+
+    Object id() {
+        return id;
+    }
+
+    boolean isRemote() {
+        return kind == Kind.PEER || kind == Kind.OLDER_PEER;
+    }
+
+    void answeredAfter(long nanos) {
+        answers = Math.min(answers + 1, AVERAGED_ROUND_TRIPS);
+        roundTripNanos += (Math.clamp(nanos, ROUND_TRIP_MIN_NANOS, ROUND_TRIP_MAX_NANOS) - roundTripNanos) / answers;
+    }
+
+    long roundTripNanos() {
+        return roundTripNanos;
+    }
+}

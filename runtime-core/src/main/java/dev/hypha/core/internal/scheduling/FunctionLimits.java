@@ -1,0 +1,128 @@
+package dev.hypha.core.internal.scheduling;
+
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/// The [ConcurrencyLimit]s of the functions whose calls run or wait on a node, as a condition of its [CallQueue].
+///
+/// @param <C> the type that represents calls
+public final class FunctionLimits<C> {
+    private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final int processors;
+    private final Readings readings;
+    private final Effects<C> effects;
+    final Set<FunctionProfile> limited = new LinkedHashSet<>();
+    private boolean slowStart = true;
+
+    FunctionLimits(int processors, Readings readings, Effects<C> effects) {
+        this.processors = processors;
+        this.readings = readings;
+        this.effects = effects;
+    }
+
+    /// Sets whether the limits hold before the heap was full.
+    public void slowStart(boolean enabled) {
+        slowStart = enabled;
+    }
+
+    boolean arePassedBy(Needs needs) {
+        return !slowStart || needs.hasMaxPerNode();
+    }
+
+    /// The call of a line that is to start next: its first, unless a limit holds the line, and lets another one try.
+    Ticket<C> nextOf(Line<C> line, long now) {
+        return line.obstacle == Obstacle.FUNCTION_LIMIT && !Consents.isOverdue(line.first(), now)
+                ? line.key.function().limit.nextOf(line, now)
+                : line.first();
+    }
+
+    boolean admit(Ticket<C> ticket, long now) {
+        return !ticket.needsTurn() || watch(ticket.function, now).admits(ticket, now);
+    }
+
+    /// Gives a call a turn, if its function has a limit.
+    public void grant(Ticket<C> ticket, long now) {
+        if (ticket.turn == null && ticket.needsTurn()) {
+            ticket.turn = watch(ticket.function, now).turn(ticket, now);
+        }
+    }
+
+    /// Passes the turn of a call on, because its function has ended or waits for other calls.
+    public void endTurn(Ticket<C> ticket, long now) {
+        if (ticket.turn instanceof ConcurrencyLimit.Turn turn) {
+            ticket.turn = null;
+            if (turn.end(now) && ticket.line != null) {
+                ticket.line.hasEnds = true;
+            }
+        }
+    }
+
+    private ConcurrencyLimit watch(FunctionProfile function, long now) {
+        if (!function.limit.isWatched()) {
+            limited.add(function);
+            function.limit.watch(processors, readings.usedHeap(), now);
+        }
+        return function.limit;
+    }
+
+    void adjust(long now) {
+        boolean someCompute = anyComputes();
+        limited.removeIf(each -> !each.limit.tick(each, readings, someCompute, now));
+    }
+
+    private boolean anyComputes() {
+        for (FunctionProfile each : limited) {
+            if (each.computes()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Halves the number of calls of a function that run at once.
+    ///
+    /// @param running how many ran when the heap was full
+    /// @param gotError whether one of them got the error
+    /// @return the new limit
+    public int heapWasFull(FunctionProfile function, int running, boolean gotError, long now) {
+        return watch(function, now).halve(running, gotError, now);
+    }
+
+    void warnIfHeld(Line<C> line, long now) {
+        FunctionProfile function = line.key.function();
+        if (line.obstacle == Obstacle.FUNCTION_LIMIT
+                && !function.hasWarned
+                && now - line.first().arrivedNanos >= WARNING_NANOS) {
+            function.limit.reached().filter(it -> it.kind().isGuess()).ifPresent(limit -> {
+                effects.warnOfLimit(line.first().call, limit);
+                function.hasWarned = true;
+            });
+        }
+    }
+
+    /// To people, a limit that stays low because all processors are in use is a lack of processors.
+    Obstacle shownObstacle(Line<C> line) {
+        boolean lacksProcessor = line.obstacle == Obstacle.FUNCTION_LIMIT
+                && (line.key.function().load >= processors * Usage.PROCESSOR
+                        || line.key.function().limit.reached().isEmpty());
+        return lacksProcessor ? Obstacle.PROCESSOR : line.obstacle;
+    }
+
+    int room(FunctionProfile function, Needs needs) {
+        return function.limit.room(processors, arePassedBy(needs));
+    }
+
+    /// The functions whose limits may have to grow.
+    public Set<FunctionProfile> mayGrow() {
+        Set<FunctionProfile> functions = new HashSet<>(limited);
+        functions.removeIf(each -> !each.limit.mayGrow());
+        return functions;
+    }
+
+    boolean isIdle() {
+        return limited.isEmpty();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.hypha.core.internal.scheduling;
+
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// The waiting calls of one caller that need the same things, by priority and then as they were spawned. What holds up
+/// the first holds up all, so a decision costs the same at any length.
+///
+/// @param <C> the type that represents calls
+final class Line<C> {
+    private static final Comparator<Ticket<?>> ORDER = (one, other) -> {
+        if (one.priority != other.priority) {
+            return Integer.compare(other.priority, one.priority);
+        }
+        return one.sequence != other.sequence
+                ? Long.compare(one.sequence, other.sequence)
+                : Integer.compare(one.arrival, other.arrival);
+    };
+
+    /// @param urgency is equal for calls with about the same time, so that the first is the first to become urgent
+    record Key(Caller caller, FunctionProfile function, Set<String> resources, boolean goesFirst, int urgency) {
+        static Key of(Ticket<?> ticket) {
+            return new Key(
+                    ticket.caller,
+                    ticket.function,
+                    ticket.needs.resources().keySet(),
+                    ticket.needs.goesFirst(),
+                    Long.numberOfLeadingZeros(ticket.timeoutNanos));
+        }
+    }
+
+    final Key key;
+    final NavigableSet<Ticket<C>> tickets = new TreeSet<>(ORDER);
+    final RecentStarts starts = new RecentStarts();
+
+    /// What the last decision has found for the first call.
+    Obstacle obstacle = Obstacle.SLOT;
+
+    /// Whether one of its calls has ended, so that the times of the function say something about the others.
+    boolean hasEnds;
+
+    // How many of its calls have such a consent.
+    int given;
+    int returned;
+    int returnedAsBusy;
+
+    private long keptTurn = Long.MAX_VALUE;
+
+    Line(Key key) {
+        this.key = key;
+    }
+
+    Ticket<C> first() {
+        return tickets.first();
+    }
+
+    int size() {
+        return tickets.size();
+    }
+
+    /// One of the calls that have the priority of the first.
+    ///
+    /// @param position from 0 for the first to 1 for the last, by their numbers
+    Ticket<C> at(double position) {
+        long from = first().sequence;
+        return lastUpTo(from + (long) (position * (lastUpTo(Long.MAX_VALUE).sequence - from)));
+    }
+
+    private Ticket<C> lastUpTo(long sequence) {
+        Ticket<C> first = first();
+        Ticket<C> bound = new Ticket<>(first.call, first.function, first.caller, first.priority, sequence, first.needs);
+        bound.arrival = Integer.MAX_VALUE;
+        return Objects.requireNonNullElse(tickets.floor(bound), first);
+    }
+
+    void count(Ticket.Consent consent, int change) {
+        given += consent == Ticket.Consent.GIVEN ? change : 0;
+        returned += consent.isReturned() ? change : 0;
+        returnedAsBusy += consent == Ticket.Consent.RETURNED_AS_BUSY ? change : 0;
+    }
+
+    /// Keeps its place among the lines until [#hadTurn], whichever other calls of its caller start.
+    void keepTurn() {
+        keptTurn = turn();
+    }
+
+    void hadTurn() {
+        keptTurn = Long.MAX_VALUE;
+    }
+
+    private long turn() {
+        return Math.min(keptTurn, key.caller.turn);
+    }
+
+    /// Orders lines by priority, then by the turns of their callers, then as their first calls were spawned.
+    int compareTurn(Line<C> other) {
+        if (first().priority == other.first().priority) {
+            if (key.goesFirst != other.key.goesFirst) {
+                return key.goesFirst ? -1 : 1;
+            }
+            if (turn() != other.turn()) {
+                return Long.compare(turn(), other.turn());
+            }
+        }
+        return ORDER.compare(first(), other.first());
+    }
+}

@@ -1,0 +1,67 @@
+package dev.hypha.core.internal.scheduling;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Lets the calls of one class follow each other in the memory of a child process, for a turn. If classes alternated
+/// in the order of their calls, nearly each call would end one JVM and start another.
+///
+/// @param <C> the type that represents calls
+final class ProcessTurns<C> {
+    private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /// Between these times, a turn ends when so many calls have shared its start.
+    private static final int CALLS = 40;
+
+    private final Map<Ticket<C>, Turn> running = new HashMap<>();
+
+    /// The turns whose last call has ended.
+    private final List<Turn> open = new ArrayList<>();
+
+    private record Turn(Object processClass, long begunNanos, int calls) {
+        boolean isFor(Ticket<?> ticket) {
+            return processClass.equals(ticket.needs.processClass());
+        }
+    }
+
+    void granted(Ticket<C> ticket, long now) {
+        if (ticket.needs.processClass() instanceof Object processClass && !running.containsKey(ticket)) {
+            Turn turn =
+                    open.stream().filter(each -> each.isFor(ticket)).findFirst().orElse(new Turn(processClass, now, 0));
+            running.put(ticket, new Turn(processClass, turn.calls <= 1 ? now : turn.begunNanos, turn.calls + 1));
+            open.remove(turn);
+        }
+    }
+
+    void ended(Ticket<C> ticket, long now) {
+        @Nullable Turn turn = running.isEmpty() ? null : running.remove(ticket);
+        if (turn != null && now - turn.begunNanos < (turn.calls < CALLS ? LONGEST_NANOS : SHORTEST_NANOS)) {
+            open.add(turn);
+        }
+    }
+
+    /// Puts a line that can continue a turn before those of other classes, if these compete for the memory.
+    void reorder(List<Line<C>> lines, Resources<C> resources) {
+        if (open.isEmpty()) {
+            return;
+        }
+        int first = -1;
+        for (int i = 0; i < lines.size(); i++) {
+            Ticket<C> next = lines.get(i).first();
+            first = first < 0 && next.needs.processClass() != null ? i : first;
+            if (open.stream().anyMatch(each -> each.isFor(next))
+                    && next.priority == lines.get(first).first().priority
+                    && resources.areShortFor(next)) {
+                Collections.rotate(lines.subList(first, i + 1), 1);
+                return;
+            }
+        }
+        open.clear();
+    }
+}

@@ -1,0 +1,202 @@
+package dev.hypha.core.internal.scheduling;
+
+import dev.hypha.spi.NeedResources;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// The named resources of a node, its memory, and the places within `maxPerNode`. Only this node grants them, so they
+/// are never granted twice, however many callers there are.
+///
+/// A waiting call holds none. But in each decision it [claims][#claim] its amounts against the calls behind it, so that
+/// small calls cannot starve a large one.
+///
+/// @param <C> the type that represents calls
+public final class Resources<C> {
+    private final Map<String, Long> totals;
+
+    /// Only those that calls hold or wait for, because callers choose the names of limits.
+    private final Map<String, Resource> inUse = new HashMap<>();
+
+    private final Set<Ticket<C>> holders = new LinkedHashSet<>();
+    private boolean hasClaims;
+
+    private static final class Resource {
+        final String name;
+        final boolean isLimit;
+        final long total;
+        long held;
+        long wanted;
+        long claimed;
+
+        Resource(String name, long total) {
+            this.name = name;
+            this.isLimit = NeedResources.isLimit(name);
+            this.total = total;
+        }
+    }
+
+    /// A limit has no total: its amount is the number of calls that may hold it.
+    private record Part(Resource resource, long amount) {
+        long units() {
+            return resource.isLimit ? 1 : amount;
+        }
+
+        boolean fitsBeside(long others) {
+            return others <= (resource.isLimit ? amount : resource.total) - resource.held - units();
+        }
+    }
+
+    /// The amounts that one call waits for, or holds.
+    static final class Reservation {
+        private final Part[] parts;
+        private int wanted;
+        private int held;
+
+        private Reservation(Part[] parts) {
+            this.parts = parts;
+        }
+
+        private void countAs(int nowWanted, int nowHeld) {
+            for (Part each : parts) {
+                each.resource.wanted += (nowWanted - wanted) * each.units();
+                each.resource.held += (nowHeld - held) * each.units();
+            }
+            wanted = nowWanted;
+            held = nowHeld;
+        }
+    }
+
+    public Resources(Map<String, Long> totals) {
+        this.totals = totals;
+    }
+
+    /// Returns a resource of which a call requires more than the node has in total. Thread-safe.
+    public Optional<String> missing(Map<String, Long> required) {
+        for (var each : required.entrySet()) {
+            if (!NeedResources.isLimit(each.getKey()) && totals.getOrDefault(each.getKey(), 0L) < each.getValue()) {
+                return Optional.of(each.getKey());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Resource unused(String name) {
+        return new Resource(name, totals.getOrDefault(name, 0L));
+    }
+
+    /// Counts a call as waiting, also one that has held its resources.
+    void want(Ticket<C> ticket) {
+        if (ticket.reservation == null && ticket.needs.reserves()) {
+            ticket.reservation = new Reservation(ticket.needs.resources().entrySet().stream()
+                    .filter(each -> !each.getKey().equals(NeedResources.PROCESSORS))
+                    .map(each -> new Part(inUse.computeIfAbsent(each.getKey(), this::unused), each.getValue()))
+                    .toArray(Part[]::new));
+        }
+        if (ticket.reservation != null) {
+            ticket.reservation.countAs(1, 0);
+            holders.remove(ticket);
+        }
+    }
+
+    void take(Ticket<C> ticket) {
+        if (ticket.reservation != null) {
+            holders.add(ticket);
+            ticket.reservation.countAs(0, 1);
+        }
+    }
+
+    void leave(Ticket<C> ticket) {
+        if (ticket.reservation instanceof Reservation reservation) {
+            reservation.countAs(0, 0);
+            holders.remove(ticket);
+            ticket.reservation = null;
+            for (Part each : reservation.parts) {
+                if (each.resource.held == 0 && each.resource.wanted == 0) {
+                    inUse.remove(each.resource.name);
+                }
+            }
+        }
+    }
+
+    // ---- one decision
+
+    void clearClaims() {
+        if (hasClaims) {
+            inUse.values().forEach(each -> each.claimed = 0);
+            hasClaims = false;
+        }
+    }
+
+    boolean areFreeFor(Ticket<C> ticket) {
+        return !any(ticket, each -> !each.fitsBeside(each.resource.claimed));
+    }
+
+    /// Keeps the amounts of a call from the later ones. If it waits at its `maxPerNode`, it keeps only that, so that
+    /// the backlog of a limited function does not keep others from free memory.
+    ///
+    /// @return whether it is the first to claim them
+    boolean claim(Ticket<C> ticket) {
+        if (!(ticket.reservation instanceof Reservation reservation)) {
+            return false;
+        }
+        boolean isFirst = !any(ticket, each -> each.resource.claimed > 0);
+        boolean isAtLimit = any(ticket, each -> each.resource.isLimit && !each.fitsBeside(each.resource.claimed));
+        for (Part each : reservation.parts) {
+            if (!isAtLimit || each.resource.isLimit) {
+                each.resource.claimed =
+                        each.fitsBeside(each.resource.claimed) ? each.resource.claimed + each.units() : Long.MAX_VALUE;
+            }
+        }
+        hasClaims = true;
+        return isFirst && !isAtLimit;
+    }
+
+    /// Whether the calls that wait for the resources of a waiting call, itself included, would not all fit.
+    boolean areShortFor(Ticket<C> ticket) {
+        return any(ticket, each -> !each.fitsBeside(each.resource.wanted - each.units()));
+    }
+
+    private static boolean any(Ticket<?> ticket, Predicate<Part> condition) {
+        if (ticket.reservation != null) {
+            for (Part each : ticket.reservation.parts) {
+                if (condition.test(each)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    // ---- reading
+
+    /// Whether a new call would find its resources free, after all that wait.
+    public boolean fit(Map<String, Long> required) {
+        return required.entrySet().stream().allMatch(each -> {
+            Resource resource = inUse.getOrDefault(each.getKey(), unused(each.getKey()));
+            return new Part(resource, each.getValue()).fitsBeside(resource.wanted);
+        });
+    }
+
+    public long free(String name) {
+        Resource resource = inUse.getOrDefault(name, unused(name));
+        return resource.total - resource.held;
+    }
+
+    /// The calls that hold some of a resource, the oldest first.
+    public List<C> holders(String name) {
+        return holders.stream()
+                .filter(each -> any(each, part -> part.resource.name.equals(name)))
+                .map(each -> each.call)
+                .toList();
+    }
+
+    /// The number of resources that calls hold or wait for.
+    public int inUse() {
+        return inUse.size();
+    }
+}

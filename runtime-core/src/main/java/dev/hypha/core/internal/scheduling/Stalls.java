@@ -1,0 +1,140 @@
+package dev.hypha.core.internal.scheduling;
+
+import dev.hypha.spi.NeedResources;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// The escape from a queue that stands still, because running calls may wait for one that is queued. When a condition
+/// has let no call through for too long, it gives way as far as it rests on a measurement or on the order. What calls
+/// declare always holds.
+///
+/// | no progress at | for | then |
+/// |---|---|---|
+/// | the processors | a minute; less for calls that pause, or are usually short | the calls no longer count |
+/// | a function's limit | 2 s at one latch, else 8 s | the rest starts if the heap holds it, else an eighth more |
+/// | memory or `maxPerNode` | 2 s, while all holders wait for calls | the calls that fit overtake |
+///
+/// @param <C> the type that represents calls
+final class Stalls<C> {
+    private static final long SHORT_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long PAUSING_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MEETING_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long BLOCKED_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(8);
+    private static final long LONG_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    /// Calls that pause are let in twice as fast after this many rounds.
+    private static final int PAUSING_ROUNDS = 8;
+
+    private static final int DOUBLINGS_MAX = 6;
+
+    private final RunningLoad<C> load;
+    private final FunctionLimits<C> limits;
+    private final Resources<C> resources;
+    private final Readings readings;
+
+    /// The holders of each resource whose holders all waited for calls at the last look.
+    private Map<String, List<C>> blocked = Map.of();
+
+    private long lookedNanos;
+
+    Stalls(RunningLoad<C> load, FunctionLimits<C> limits, Resources<C> resources, Readings readings) {
+        this.load = load;
+        this.limits = limits;
+        this.resources = resources;
+        this.readings = readings;
+    }
+
+    /// Lets the conditions give way that have stalled.
+    ///
+    /// @return the calls that may start out of turn, if they fit
+    List<Ticket<C>> escape(List<Line<C>> lines, Function<C, Activity> activities, long now) {
+        boolean wasFull = load.roomForLong(Usage.PROCESSOR) == 0;
+        for (Usage<C> each : load.watched) {
+            if (each.counted.kind() == RunningLoad.Kind.LONG
+                    && each.counted.weight() > 0
+                    && each.activity().computes()
+                    && !each.ticket.isDeclared()
+                    && isOverdue(each, wasFull, now)) {
+                each.exempt(true);
+                load.count(each);
+            }
+        }
+        for (FunctionProfile each : limits.limited) {
+            synchronized (each.limit) {
+                raiseIfStalled(each, now);
+            }
+        }
+        return overtaking(lines, activities, now);
+    }
+
+    private static long doubled(long patienceNanos, int times) {
+        return patienceNanos << Math.min(times, DOUBLINGS_MAX);
+    }
+
+    private boolean isOverdue(Usage<C> usage, boolean wasFull, long now) {
+        FunctionProfile function = usage.function;
+        long stalled = Math.min(now - load.lastLongStartNanos, now - usage.grantedNanos);
+        if (usage.activity() == Activity.COMPUTES_WITH_PAUSES && wasFull) {
+            long round = (long) PAUSING_ROUNDS * load.processors;
+            long first = function.exempt == 0 ? 2 * function.work() : 0;
+            return stalled >= first + PAUSING_PATIENCE_NANOS * round / (round + function.exempt);
+        }
+        if (function.isShort() && !load.hasRoomForShort(function)) {
+            return now - function.lastStartNanos >= doubled(SHORT_PATIENCE_NANOS, 2 * function.exempt);
+        }
+        return load.roomForLong(Usage.PROCESSOR) == 0
+                && stalled >= 2 * function.work() + doubled(LONG_PATIENCE_NANOS, 2 * function.exempt);
+    }
+
+    private void raiseIfStalled(FunctionProfile function, long now) {
+        LimitEstimate limit = function.limit.estimate;
+        long stalled = limit.stalledNanos(now);
+        boolean isOverdue = stalled >= doubled(BLOCKED_PATIENCE_NANOS, limit.escapes()) + 2 * limit.recentCallNanos();
+        if (stalled >= MEETING_PATIENCE_NANOS && limit.heapHoldsMeetingOf(function.waiting)) {
+            Readings.Blocker blocker = readings.blockerOf(function);
+            if (blocker == Readings.Blocker.SHARED
+                    || (blocker == Readings.Blocker.UNKNOWN
+                            && stalled >= BLOCKED_PATIENCE_NANOS
+                            && (isOverdue || limit.hasMet()))) {
+                limit.beginMeeting(function.waiting, now);
+                return;
+            }
+        }
+        if (isOverdue) {
+            limit.raiseByAnEighth(now);
+        }
+    }
+
+    private List<Ticket<C>> overtaking(List<Line<C>> lines, Function<C, Activity> activities, long now) {
+        if (resources.inUse() == 0) {
+            blocked = Map.of();
+            return List.of();
+        }
+        if (Math.abs(now - lookedNanos) < MEETING_PATIENCE_NANOS) {
+            return List.of();
+        }
+        lookedNanos = now;
+        List<Line<C>> waiting = lines.stream()
+                .filter(each -> each.obstacle == Obstacle.RESOURCES)
+                .toList();
+        Map<String, List<C>> before = blocked;
+        blocked = waiting.stream()
+                .flatMap(each -> each.key.resources().stream())
+                .filter(NeedResources::isNeed)
+                .distinct()
+                .collect(Collectors.toMap(name -> name, resources::holders, (one, _) -> one, HashMap::new));
+        blocked.values()
+                .removeIf(holders -> holders.isEmpty()
+                        || !holders.stream().map(activities).allMatch(Activity.WAITS_FOR_CALLS::equals));
+        return waiting.stream()
+                .filter(each -> each.key.resources().stream()
+                        .anyMatch(name ->
+                                blocked.containsKey(name) && blocked.get(name).equals(before.get(name))))
+                .flatMap(each -> each.tickets.stream())
+                .toList();
+    }
+}
