@@ -100,6 +100,20 @@ public interface NodeReadings {
         return Map.of();
     }
 
+    /// How many calls of a function the node runs at once, by its own estimate.
+    ///
+    /// @param function the name of the function
+    /// @param calls the limit
+    /// @param reason why it is not higher, as a stable word such as `heap`
+    record Limit(String function, int calls, String reason) {}
+
+    /// The limits of the functions whose calls run or wait. Quick functions have none.
+    ///
+    /// @return one for each function
+    default List<Limit> limits() {
+        return List.of();
+    }
+
     /// Whether abandoned calls hold all processors, or a full heap has left a class unusable.
     ///
     /// @return true while the node is not ready for that reason

@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Takes this node's waiting calls back, from here or from other nodes, when a [Balancer] finds room for them. As long
-/// as no node has room, they keep their places. Where a method takes a link, null stands for this node. Thread-safe.
+/// Takes this node's waiting calls back, from here or from other nodes, when a [Balancer] finds room for them. As
+/// long as no node has room, they keep their places. Where a method takes a link, null stands for this node.
+/// Thread-safe.
 final class Balancing {
     /// So many of each kind of the calls that a full node does not want yet can move in one tick.
     private static final int HELD_BACK_MAX = 64;
@@ -85,8 +86,9 @@ final class Balancing {
         }
     }
 
-    /// A call stays if its node may remember something for its idempotency key or affinity, which is worth the wait, or
-    /// if its placement allows only that node. It also stays if it may have run there, or is kept apart from others.
+    /// A call stays if its node may remember something for its idempotency key or affinity, which is worth the wait,
+    /// or if its placement allows only that node. It also stays if it may have run there, or is kept apart from
+    /// others.
     private static boolean isBound(SpawnedCall<?> call) {
         return call.known().history().isResent()
                 || SuspectCalls.isSuspect(call)

@@ -102,6 +102,11 @@ final class NodeGauges implements NodeReadings {
     }
 
     @Override
+    public List<Limit> limits() {
+        return node.executions().queue().read(queue -> queue.limits().readings());
+    }
+
+    @Override
     public boolean stuck() {
         return node.executions().processors().isStuck();
     }

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Turns what the queue decides about the consents of one caller into frames: QUEUED, STARTED, PROCEED and ROOM. Only
-/// this class knows what older callers lack. Used by the thread that performs the [QueueEffects], unless a method says
-/// otherwise.
+/// Turns what the queue decides about the consents of one caller into frames: QUEUED, STARTED, PROCEED and ROOM.
+/// Only this class knows what older callers lack. Used by the thread that performs the [QueueEffects], unless a
+/// method says otherwise.
 final class StartConsent {
     /// What the caller believes of a call.
     enum Belief {

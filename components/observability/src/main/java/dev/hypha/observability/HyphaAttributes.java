@@ -8,6 +8,8 @@ public final class HyphaAttributes {
     public static final AttributeKey<String> NODE = AttributeKey.stringKey("hypha.node.name");
     /// The function, by the semantic conventions for code; [#OTHER] for functions beyond the limit.
     public static final AttributeKey<String> FUNCTION = AttributeKey.stringKey("code.function.name");
+    /// Why the concurrency limit of a function is not higher, such as `heap`.
+    public static final AttributeKey<String> LIMIT_REASON = AttributeKey.stringKey("hypha.limit.reason");
     /// How a call or an execution has ended: `succeeded`, or the kind of failure such as `timed_out`.
     public static final AttributeKey<String> OUTCOME = AttributeKey.stringKey("hypha.outcome");
     /// The state of a node: `active`, `connecting`, `draining` or `left`.

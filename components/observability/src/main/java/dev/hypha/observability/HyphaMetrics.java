@@ -114,6 +114,15 @@ public final class HyphaMetrics {
             NODE,
             FUNCTION);
 
+    static final Metric FUNCTION_LIMIT = metric(
+            "hypha.function.limit",
+            GAUGE,
+            "{task}",
+            "Tasks of a function that this node runs at once by its own estimate, and why not more.",
+            NODE,
+            FUNCTION,
+            HyphaAttributes.LIMIT_REASON);
+
     static final Metric PROCESSORS = metric(
             "hypha.processor.limit",
             UP_DOWN_COUNTER,

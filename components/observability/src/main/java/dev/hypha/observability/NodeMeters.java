@@ -229,6 +229,19 @@ final class NodeMeters {
         }
     }
 
+    void readLimits(MetricsProvider.Values values) {
+        if (readings instanceof NodeReadings now) {
+            for (NodeReadings.Limit each : now.limits()) {
+                values.add(
+                        each.calls(),
+                        attributes.toBuilder()
+                                .put(HyphaAttributes.FUNCTION, each.function())
+                                .put(HyphaAttributes.LIMIT_REASON, each.reason())
+                                .build());
+            }
+        }
+    }
+
     static Map<String, Long> byState(NodeReadings readings) {
         return readings.nodes().stream()
                 .collect(Collectors.groupingBy(

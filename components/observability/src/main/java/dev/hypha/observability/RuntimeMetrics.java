@@ -106,6 +106,7 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
         registerRead(HyphaMetrics.TASKS_QUEUED, NodeReadings::queued);
         registerRead(HyphaMetrics.TASKS_COMPUTING, NodeReadings::computing);
         registerRead(HyphaMetrics.TASKS_ABANDONED, HyphaAttributes.FUNCTION, NodeReadings::abandoned);
+        register(HyphaMetrics.FUNCTION_LIMIT, NodeMeters::readLimits);
         registerRead(HyphaMetrics.PROCESSORS, NodeReadings::processors);
         registerRead(HyphaMetrics.WAITING_TASKS, NodeReadings::waitingForProcessor);
         registerRead(

@@ -49,6 +49,7 @@ class ProcessorMetricsTest {
                     .toList();
             awaitSeries("hypha_processor_waiting_tasks\\S* 3");
             awaitSeries("hypha_task_queued\\S* 3");
+            awaitSeries("hypha_function_limit.*\"spin\".*hypha_limit_reason=\"processors\".* [1-9]");
             awaitSeries("hypha_processor_limit\\S* 1");
             awaitSeries("hypha_processor_waiting_work_seconds\\S* [0.]*[1-9].*");
             assertEquals(200, get("/ready").statusCode());

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/// For which calls a node is full, by their resources. It has room until it queues such a call, and again after it has
-/// reported room. Thread-safe.
+/// For which calls a node is full, by their resources. It has room until it queues such a call, and again after it
+/// has reported room. Thread-safe.
 public final class Rooms {
     private static final int REQUIREMENTS_MAX = 256;
 

@@ -196,6 +196,7 @@ public final class BoundFunctions {
             this.needsSlot = declared.needsSlot();
             this.operation = RuntimeLibrary.isOperation(declared);
             this.profile = new FunctionProfile(
+                    descriptor.name(),
                     !needsSlot || FunctionNames.isInternal(descriptor.name()),
                     descriptor.declaredOptions().hasPooledThreads());
             this.receiver = receiver;

@@ -73,7 +73,7 @@ public final class ConcurrencyLimit {
                 if (!isOver && !hasBegun && place != Probes.Place.LATE) {
                     hasBegun = true;
                     began = now;
-                    beside = estimate.began();
+                    beside = estimate.began(now);
                 }
             }
         }
@@ -88,7 +88,7 @@ public final class ConcurrencyLimit {
         boolean end(long now) {
             synchronized (ConcurrencyLimit.this) {
                 isOver = true;
-                probes.count(place, -1);
+                probes.ended(place);
                 if (hasBegun) {
                     ended(now - began, beside, now);
                 } else if (place != Probes.Place.LATE) {
@@ -107,7 +107,7 @@ public final class ConcurrencyLimit {
     }
 
     synchronized <C> Ticket<C> nextOf(Line<C> line, long now) {
-        Ticket<C> next = applies && estimate.onlyQueues(Probes.LATE_MAX) && !estimate.letsPass(line.first(), now)
+        Ticket<C> next = applies && estimate.onlyQueues(probes.lateMax()) && !estimate.letsPass(line.first(), now)
                 ? probes.nextOf(line, estimate.hasRoom())
                 : line.first();
         return Consents.isOverdue(next, now) ? line.first() : next;
@@ -115,7 +115,7 @@ public final class ConcurrencyLimit {
 
     synchronized Turn turn(Ticket<?> ticket, long now) {
         Turn turn = new Turn(placeOf(ticket, now));
-        probes.started(ticket, turn.place);
+        probes.started(ticket, turn.place, now);
         if (turn.place != Probes.Place.LATE) {
             estimate.granted(ticket.arrivedNanos == now, now);
         }
@@ -135,7 +135,7 @@ public final class ConcurrencyLimit {
     synchronized boolean admits(Ticket<?> ticket, long now) {
         return estimate.hasRoom()
                 || estimate.letsPass(ticket, now)
-                || (estimate.onlyQueues(Probes.LATE_MAX) && probes.letsPass(ticket));
+                || (estimate.onlyQueues(probes.lateMax()) && probes.letsPass(ticket));
     }
 
     /// How many more calls may start.
@@ -162,6 +162,7 @@ public final class ConcurrencyLimit {
     }
 
     synchronized boolean tick(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
+        probes.tick(estimate.recentCallNanos(), now);
         boolean goesOn = estimate.tick(function, readings, othersCompute, now);
         if (!goesOn) {
             isWatched = false;

@@ -1,8 +1,13 @@
 package dev.hypha.core.internal.scheduling;
 
+import dev.hypha.spi.NodeReadings;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /// The [ConcurrencyLimit]s of the functions whose calls run or wait on a node, as a condition of its [CallQueue].
@@ -120,6 +125,23 @@ public final class FunctionLimits<C> {
         Set<FunctionProfile> functions = new HashSet<>(limited);
         functions.removeIf(each -> !each.limit.mayGrow());
         return functions;
+    }
+
+    /// The limits that apply now; of a function in several units, one.
+    public List<NodeReadings.Limit> readings() {
+        Map<String, NodeReadings.Limit> byName = new TreeMap<>();
+        for (FunctionProfile each : limited) {
+            each.limit
+                    .current()
+                    .filter(_ -> slowStart || each.limit.hadFullHeap())
+                    .ifPresent(limit -> byName.put(
+                            each.name,
+                            new NodeReadings.Limit(
+                                    each.name,
+                                    limit.calls(),
+                                    limit.kind().name().toLowerCase(Locale.ROOT))));
+        }
+        return List.copyOf(byName.values());
     }
 
     boolean isIdle() {

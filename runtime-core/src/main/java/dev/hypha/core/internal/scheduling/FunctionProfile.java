@@ -37,6 +37,7 @@ public final class FunctionProfile {
     private static final int MEAN_CALLS_MAX = 128;
     private static final int SAMPLES_IN_ROW_MAX = 25;
 
+    final String name;
     final ConcurrencyLimit limit;
 
     // Kept by the CallQueue.
@@ -78,7 +79,8 @@ public final class FunctionProfile {
     /// @param background whether its calls never wait for a processor, as those of Hypha's libraries, which need each
     ///     other
     /// @param pooled whether they run on platform threads
-    public FunctionProfile(boolean background, boolean pooled) {
+    public FunctionProfile(String name, boolean background, boolean pooled) {
+        this.name = name;
         this.pooled = pooled;
         this.computes = pooled && !background; // no carriers would limit its first batch
         this.background = background;

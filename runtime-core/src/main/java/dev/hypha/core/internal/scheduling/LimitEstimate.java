@@ -9,7 +9,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 ///
 /// | each 100 ms; the first row that applies | the limit |
 /// |---|---|
-/// | calls take three times as long as with few ([CallTimes]) | shrinks by a tenth |
+/// | calls take three times as long as with few ([CallTimes]) | halves or doubles after each round |
 /// | more of their programs are runnable than there are processors | shrinks by one |
 /// | it is not needed, or the function's calls or their programs use all processors | stays |
 /// | the heap would not hold more calls ([HeapShare]), or the machine more programs | stays |
@@ -53,7 +53,6 @@ final class LimitEstimate {
 
     private int processors;
     private int calls;
-    private int callsBeforeTrial;
 
     private LimitReason reason = LimitReason.GROWS;
 
@@ -113,7 +112,8 @@ final class LimitEstimate {
     }
 
     /// Returns how many calls are in the function now.
-    int began() {
+    int began(long now) {
+        lastEnd = begun == 0 ? now : lastEnd;
         peak = Math.max(peak, ++begun);
         return begun;
     }
@@ -127,7 +127,7 @@ final class LimitEstimate {
     void ended(long nanos, int beside, long now) {
         running--;
         begun--;
-        times.add(nanos, beside);
+        times.add(nanos, beside, calls);
         hasMet |= isMeeting && now - progressed < CAUTION_NANOS;
         toMeet = 0;
         isMeeting &= !hasRoom();
@@ -174,8 +174,9 @@ final class LimitEstimate {
     }
 
     /// Whether a longer wait could make a call miss its deadline. It waits for a hundredth of its time, in which the
-    /// first calls show what they need; for a twentieth if they have shown anything; and for a third if more calls are
-    /// known to do harm. Times count only from its own line, because other calls may be for another account or host.
+    /// first calls show what they need; for a twentieth if they have shown anything; and for a third if more calls
+    /// are known to do harm. Times count only from its own line, because other calls may be for another account or
+    /// host.
     private boolean isUrgent(Ticket<?> ticket, long now) {
         long time = ticket.timeoutNanos;
         boolean knowsTimes = ticket.line != null && ticket.line.hasEnds;
@@ -223,7 +224,7 @@ final class LimitEstimate {
             heap.renew(usedHeap);
         }
         hasEnds = false;
-        renewed = piledUp = lastEnd = now;
+        renewed = piledUp = now;
     }
 
     /// Adjusts the limit if that is due.
@@ -271,7 +272,7 @@ final class LimitEstimate {
         heap.read(bytes, peak);
         calls = Math.max(1, calls - heap.judge(peak, now));
 
-        if (!shrinks(isReached, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
+        if (!followsTimes(function, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
             reason = grow(function, readings, now);
         } else if (!isReached && function.waiting > 0) {
             calls = Math.min(
@@ -331,26 +332,23 @@ final class LimitEstimate {
         return (hadProcessor || reason != LimitReason.PROCESSORS) && isNeeded();
     }
 
-    /// @return whether the calls queue elsewhere, so that the limit must not grow
-    private boolean shrinks(boolean isReached, long now) {
-        CallTimes.Verdict verdict = times.judge();
-        if (verdict == CallTimes.Verdict.SLOW_ANYWAY && !hadFullHeap) {
-            calls = Math.max(calls, Math.min(callsBeforeTrial, 2 * calls));
+    /// @return whether the calls are slow, so that only their times decide
+    private boolean followsTimes(FunctionProfile function, long now) {
+        if (begun > 0 && times.haveStopped(now - lastEnd)) {
+            times.endRounds();
+            if (function.waiting == 0) {
+                times = new CallTimes();
+                reason = reason == LimitReason.QUEUES_ELSEWHERE ? LimitReason.GROWS : reason;
+            }
         }
-        if (verdict == CallTimes.Verdict.USUAL || verdict == CallTimes.Verdict.SLOW_ANYWAY) {
-            callsBeforeTrial = calls;
-            return false;
-        }
-        if (calls <= processors || now - progressed > Math.max(PERIOD_NANOS, times.longest())) { // a queue would move
+        int wanted = times.adjust(calls, running, function.waiting > 0, hadArrivals);
+        if (wanted > calls && (hadFullHeap || hasPrograms || !hadProcessor || wanted > heap.fitting())) {
             times.acceptSlow();
-            return false;
+        } else {
+            calls = Math.max(wanted, Math.min(calls, processors));
         }
-        if (isReached) {
-            calls = Math.min(
-                    calls, Math.max(Math.max(processors, times.trialLimit()), calls - Math.ceilDiv(calls, 10)));
-            reason = LimitReason.QUEUES_ELSEWHERE;
-        }
-        return isReached;
+        reason = times.areSlow() ? LimitReason.QUEUES_ELSEWHERE : reason;
+        return times.areSlow();
     }
 
     private LimitReason grow(FunctionProfile function, Readings readings, long now) {

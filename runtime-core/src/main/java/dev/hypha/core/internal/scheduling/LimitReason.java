@@ -1,6 +1,6 @@
 package dev.hypha.core.internal.scheduling;
 
-/// Why a [ConcurrencyLimit] is not higher.
+/// Why a [ConcurrencyLimit] is not higher. The names are values of a metric, and so never change.
 public enum LimitReason {
     GROWS,
     PROCESSORS,

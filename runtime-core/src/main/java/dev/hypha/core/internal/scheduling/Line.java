@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The waiting calls of one caller that need the same things, by priority and then as they were spawned. What holds up
-/// the first holds up all, so a decision costs the same at any length.
+/// The waiting calls of one caller that need the same things, by priority and then as they were spawned. What holds
+/// up the first holds up all, so a decision costs the same at any length.
 ///
 /// @param <C> the type that represents calls
 final class Line<C> {

@@ -5,10 +5,11 @@ import java.util.concurrent.TimeUnit;
 /// Chooses which calls of a function start while they seem to queue outside the node. That may be for one pool of
 /// connections, but as well for one account or host of many, and then the first calls must not hold up the others.
 ///
-/// So half of the turns go to calls from all over the line. If these are quicker, the limit grows. And a few calls that
-/// came after the batch start beyond the limit, the newest first.
+/// So most turns go to calls from all over the line. If these are quicker, the limit grows. And a few calls
+/// that came after the batch start beyond the limit, the newest first.
 final class Probes {
-    static final int LATE_MAX = 8;
+    private static final int LATE_FIRST = 8;
+    private static final int MIDDLE_PER_FRONT = 3;
 
     /// A call that has arrived this long after those at the front is not of their batch.
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -26,30 +27,49 @@ final class Probes {
     private int fromFront;
     private int fromMiddle;
     private int late;
+    private int lateMax = LATE_FIRST;
+    private long lateStartNanos;
     private double position = GOLDEN_RATIO;
     private long frontArrivedNanos;
 
     <C> Ticket<C> nextOf(Line<C> line, boolean hasRoom) {
         if (hasRoom) {
-            return fromMiddle < fromFront ? line.at(position) : line.first();
+            return fromMiddle < MIDDLE_PER_FRONT * fromFront ? line.at(position) : line.first();
         }
         Ticket<C> last = line.at(1);
         return letsPass(last) ? last : line.first();
     }
 
     boolean letsPass(Ticket<?> ticket) {
-        return late < LATE_MAX && ticket.arrivedNanos - frontArrivedNanos >= LATE_NANOS;
+        return late < lateMax && ticket.arrivedNanos - frontArrivedNanos >= LATE_NANOS;
     }
 
-    void started(Ticket<?> ticket, Place place) {
+    void started(Ticket<?> ticket, Place place, long now) {
         count(place, 1);
+        lateStartNanos = place == Place.LATE ? now : lateStartNanos;
         if (place == Place.FRONT) {
             frontArrivedNanos = ticket.arrivedNanos;
         }
         position = (position + GOLDEN_RATIO) % 1;
     }
 
-    void count(Place place, int change) {
+    void ended(Place place) {
+        count(place, -1);
+        lateMax = place == Place.LATE ? LATE_FIRST : lateMax;
+    }
+
+    /// Lets more late calls start if the batch overtakes all of them, because then they are not in its queue.
+    void tick(long callNanos, long now) {
+        if (late == lateMax && now - lateStartNanos > 2 * callNanos + LATE_NANOS) {
+            lateMax *= 2;
+        }
+    }
+
+    int lateMax() {
+        return lateMax;
+    }
+
+    private void count(Place place, int change) {
         switch (place) {
             case FRONT -> fromFront += change;
             case MIDDLE -> fromMiddle += change;

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 /// The named resources of a node, its memory, and the places within `maxPerNode`. Only this node grants them, so they
 /// are never granted twice, however many callers there are.
 ///
-/// A waiting call holds none. But in each decision it [claims][#claim] its amounts against the calls behind it, so that
-/// small calls cannot starve a large one.
+/// A waiting call holds none. But in each decision it [claims][#claim] its amounts against the calls behind it, so
+/// that small calls cannot starve a large one.
 ///
 /// @param <C> the type that represents calls
 public final class Resources<C> {

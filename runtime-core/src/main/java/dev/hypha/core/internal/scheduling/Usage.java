@@ -28,8 +28,9 @@ public final class Usage<C> {
     private long used;
     private long usedAfterWait;
 
-    /// If a function waits first and computes then, its calls count while they wait, for as long as they will compute.
-    /// So they start at the rate at which the processors can serve them. This is the time that is still to count.
+    /// If a function waits first and computes then, its calls count while they wait, for as long as they will
+    /// compute. So they start at the rate at which the processors can serve them. This is the time that is still to
+    /// count.
     private long owed;
 
     /// The time that has counted in this way, and does not count again.

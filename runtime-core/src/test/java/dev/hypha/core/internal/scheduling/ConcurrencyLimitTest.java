@@ -143,7 +143,7 @@ class ConcurrencyLimitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 36", "200, 4"})
+    @CsvSource({"20, 36", "200, 4", "240, 4"})
     void callsThatWaitForEachOtherGetMoreThanTheirShareOfTheHeap(int calls, int megabytes) {
         for (int batch = 0; batch < 3; batch++) {
             int begun = worker.millis;
@@ -158,6 +158,29 @@ class ConcurrencyLimitTest {
 
             atMost(begun + 8_000, function.lastEnd);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 36", "240, 4"})
+    void callsThatPollForEachOtherMeetWithinSeconds(int calls, int megabytes) {
+        for (int batch = 0; batch < 3; batch++) {
+            int begun = worker.millis;
+            function.mostAtOnce = 0;
+            worker.spawn(
+                    function,
+                    calls,
+                    new Allocates(megabytes),
+                    new SimulatedWorker.Polls(() -> function.mostAtOnce == calls));
+            worker.finish();
+            atMost(begun + 12_000, function.lastEnd);
+        }
+    }
+
+    @Test
+    void callsThatWaitLongForTheNetworkAreNotTakenForAMeeting() {
+        worker.spawn(function, 24, new Allocates(36), new Queries(15_000), new Allocates(18), new Waits(3_000));
+        worker.finish();
+        atMost(950, worker.mostMegabytes);
     }
 
     @Test
@@ -246,12 +269,12 @@ class ConcurrencyLimitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 1000", "2990, 3000", "4700, 5000", "300, 3500"})
+    @CsvSource({"100, 1000", "2990, 3000", "4700, 5000", "9850, 10000", "59000, 60000", "300, 3500"})
     void aFirstBurstMeetsItsDeadline(int time, int within) {
         worker.spawn(function, 3, new Waits(20));
         worker.spawn(function, 2, new Waits(500));
         worker.pass(10);
-        worker.megabytes += 600;
+        worker.megabytes += time < 5_000 ? 600 : 0;
         worker.within = within;
         worker.pass(100);
         worker.spawn(function, 2_000, new Waits(time));

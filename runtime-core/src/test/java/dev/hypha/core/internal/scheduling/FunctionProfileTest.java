@@ -14,7 +14,7 @@ class FunctionProfileTest {
     @ParameterizedTest
     @CsvSource({"10, 1, true", "2000, 2, false", "2000, 20, true", "1000000, 20, true"})
     void aFewOfManyCallsThatComputeAfterTheirWaitDoNotSlowTheNextStarts(int begun, int computed, boolean slows) {
-        FunctionProfile function = new FunctionProfile(false, false);
+        FunctionProfile function = new FunctionProfile("work", false, false);
         IntStream.range(0, begun).forEach(_ -> function.countCall());
         function.foundComputing();
         IntStream.range(0, computed).forEach(_ -> function.ended(WORK, WORK, 0, SECONDS.toNanos(4)));

@@ -59,7 +59,7 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
     }
 
     private FunctionProfile taking(long millis, long afterWait) {
-        FunctionProfile function = new FunctionProfile(false, false);
+        FunctionProfile function = new FunctionProfile("work", false, false);
         function.expectComputing();
         for (int i = 0; i < 3; i++) {
             function.ended(MILLISECONDS.toNanos(millis), MILLISECONDS.toNanos(afterWait), now, now);
@@ -132,7 +132,7 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
 
     @Test
     void shortCallsAndTheFirstOfAnUnknownFunctionPassLongOnes() {
-        FunctionProfile unknown = new FunctionProfile(false, false);
+        FunctionProfile unknown = new FunctionProfile("work", false, false);
         unknown.expectComputing();
         arrive("a", 5, render);
         arrive("b", 5, taking(2, 0));
@@ -166,7 +166,7 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
     }
 
     private boolean isLimitedAfterSamples(int callsPerSample, int begun) {
-        FunctionProfile function = new FunctionProfile(false, false);
+        FunctionProfile function = new FunctionProfile("work", false, false);
         for (int sample = 0; sample < 100; sample++) {
             for (int i = 0; i < callsPerSample; i++) {
                 function.countCall();
@@ -221,7 +221,7 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
 
     @Test
     void librariesAndAbandonedCallsCountButLeaveOneProcessor() {
-        Ticket<String> worker = ticket("graph", new FunctionProfile(true, false), 0, 0);
+        Ticket<String> worker = ticket("graph", new FunctionProfile("work", true, false), 0, 0);
         queue.processors().watch(worker, now, false, now);
         pass(40);
         arrive("a", 5, render);
@@ -256,7 +256,7 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
 
     @Test
     void callsOnPooledThreadsNeedNoCarriers() {
-        FunctionProfile pooled = new FunctionProfile(false, true);
+        FunctionProfile pooled = new FunctionProfile("work", false, true);
         pooled.expectComputing();
         arrive("a", 1, pooled);
         arrive("b", 1, render);

@@ -189,7 +189,7 @@ final class SimulatedBatches {
         final int index;
         final int processors;
         final double speed;
-        final FunctionProfile function = new FunctionProfile(false, false);
+        final FunctionProfile function = new FunctionProfile("work", false, false);
         final CallQueue<Call> queue;
         final List<Call> running = new ArrayList<>();
         final Map<Client, Caller> known = new HashMap<>();

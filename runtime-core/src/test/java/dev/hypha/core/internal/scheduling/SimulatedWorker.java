@@ -53,7 +53,7 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
         }
 
         Function(boolean pooled) {
-            profile = new FunctionProfile(false, pooled);
+            profile = new FunctionProfile("work", false, pooled);
         }
     }
 
@@ -166,10 +166,11 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     }
 
     private long busy() {
-        return running.stream()
-                .map(each -> each.steps.peek())
-                .filter(step -> step instanceof Computes || step instanceof RunsProgram)
-                .count();
+        int busy = 0;
+        for (Call each : running) {
+            busy += each.steps.peek() instanceof Computes || each.steps.peek() instanceof RunsProgram ? 1 : 0;
+        }
+        return busy;
     }
 
     private void work() {

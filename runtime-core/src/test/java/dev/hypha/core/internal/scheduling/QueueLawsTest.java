@@ -1,0 +1,121 @@
+package dev.hypha.core.internal.scheduling;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Allocates;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Books;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Call;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Computes;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Function;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Queries;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Step;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
+import dev.hypha.spi.NeedResources;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// What holds for every workload, on batches that a seed draws. Times are virtual milliseconds.
+class QueueLawsTest {
+    private static final Needs LICENCE = Needs.of(Map.of("licence", 1L));
+
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, 15);
+    }
+
+    private static Step[] steps(Random random) {
+        List<Step> steps = new ArrayList<>(List.of(
+                new Waits(random.nextInt(10, 400)),
+                new Allocates(random.nextInt(40)),
+                new Computes(random.nextInt(1, 100)),
+                new Queries(random.nextInt(5, 100)),
+                new Waits(random.nextInt(100, 2_000))));
+        Collections.shuffle(steps, random);
+        return steps.subList(0, random.nextInt(2, 6)).toArray(Step[]::new);
+    }
+
+    private static int mostAtOnce(int slots, Needs needs, Step... steps) {
+        SimulatedWorker worker = new SimulatedWorker(2, slots);
+        Function function = new Function();
+        worker.needs = needs;
+        worker.spawn(function, 150, steps);
+        worker.finish();
+        return function.mostAtOnce;
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aLowerLimitOrADeclaredNeedNeverLetsMoreCallsRun(int seed) {
+        Random random = new Random(seed);
+        Step[] steps = steps(random);
+        int plain = mostAtOnce(10_000, Needs.SLOT, steps);
+        for (int slots : new int[] {9_999, 1_000, 200, random.nextInt(1, 100)}) {
+            assertTrue(mostAtOnce(slots, Needs.SLOT, steps) <= Math.min(slots, plain), slots + " slots");
+        }
+        for (Needs needs : List.of(
+                LICENCE,
+                Needs.of(Map.of(NeedResources.MEMORY, random.nextLong(1, 50) << 20)),
+                Needs.of(Map.of(NeedResources.PROCESSORS, 1L)))) {
+            assertTrue(mostAtOnce(10_000, needs, steps) <= plain, needs::toString);
+        }
+    }
+
+    @Test
+    void maxPerNodeDeclaresTheNumberItself() {
+        assertEquals(70, mostAtOnce(10_000, Needs.of(Map.of(NeedResources.limitOf("work"), 70L)), new Queries(20)));
+    }
+
+    /// The node may spend a hundredth of a deadline, and a tick, to see what the first calls need.
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noGuessMakesABurstMissItsDeadline(int seed) {
+        Random random = new Random(seed);
+        SimulatedWorker worker = new SimulatedWorker(random.nextInt(1, 9));
+        Function function = new Function();
+        int earlier = random.nextInt(10, 300);
+        worker.spawn(
+                function,
+                random.nextInt(600),
+                List.of(new Waits(earlier), new Queries(earlier), new Books(0, earlier))
+                        .get(seed % 3));
+        worker.pass(random.nextInt(10_000));
+        worker.within = random.nextInt(200, 20_000);
+        int deadline = worker.millis + worker.within;
+        List<Call> burst = worker.spawn(function, random.nextInt(1, 300), new Waits(worker.within * 99 / 100 - 20));
+        worker.pass(worker.within);
+        assertTrue(burst.stream().allMatch(each -> each.ended > 0 && each.ended <= deadline));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "slots, 1, 50",
+        "slots, 80, 50",
+        "processors, 80, 50",
+        "limit, 80, 20",
+        "limit, 80, 1000",
+        "licence, 300, 50"
+    })
+    void nothingIdlesForARoundTrip(String scarce, int roundTrip, int millis) {
+        SimulatedWorker worker = new SimulatedWorker(10, scarce.equals("slots") ? 10 : 10_000);
+        Function function = new Function();
+        worker.roundTrip = roundTrip;
+        worker.needs = Needs.of(
+                switch (scarce) {
+                    case "processors" -> Map.of(NeedResources.PROCESSORS, 1L);
+                    case "limit" -> Map.of(NeedResources.limitOf("work"), 10L);
+                    case "licence" -> Map.of("licence", 100L);
+                    default -> Map.of();
+                });
+        worker.spawn(function, 10 * 20_000 / millis, new Waits(millis));
+        worker.finish();
+        assertTrue(function.lastEnd <= 20_000 + 5 * roundTrip + 50, () -> "it took " + function.lastEnd);
+    }
+}
