@@ -15,16 +15,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A call with the key of another one gets its outcome. Any other enters the [NodeQueue], and gets a thread when that
 /// has granted it all that it needs.
-final class Admission {
+final class Admission implements ExecutionHost.Admitter {
     private final NodeQueue queue;
     private final KeyedOutcomes keys;
     private final LocalExecutions local;
+    private final Evictions evictions;
     private final OperationThreads operations = new OperationThreads();
 
-    Admission(NodeQueue queue, KeyedOutcomes keys, LocalExecutions local) {
+    Admission(NodeQueue queue, KeyedOutcomes keys, LocalExecutions local, Evictions evictions) {
         this.queue = queue;
         this.keys = keys;
         this.local = local;
+        this.evictions = evictions;
     }
 
     // ---- entering
@@ -44,7 +46,7 @@ final class Admission {
                             + missing.get() + " as the " + resources.get(missing.get()) + " that are required"));
             return Entry.TAKEN;
         }
-        execution.node.evictions().admitted(execution); // first, because the queue may start it
+        evictions.admitted(execution); // first, because the queue may start it
         Entry entry = queue.enter(execution);
         if (entry == Entry.TAKEN) {
             checkQueued(execution);
@@ -53,7 +55,7 @@ final class Admission {
     }
 
     /// Admits a call that this node has spawned. The spawning thread waits while the queue is full.
-    void admitOwn(LocalExecution execution) {
+    void admitOwn(Execution execution) {
         Entry entry = admit(execution);
         while (entry == Entry.FULL && execution.demands().resources().isEmpty()) {
             if (execution.isStopping()) {
@@ -70,7 +72,8 @@ final class Admission {
     }
 
     /// Admits a call that has waited for its key or for a verdict.
-    void admitAgain(Execution execution) {
+    @Override
+    public void admitAgain(Execution execution) {
         goOn(execution, admit(execution));
     }
 
@@ -78,7 +81,7 @@ final class Admission {
         if (entry == Entry.RUN) {
             startThread(execution);
         } else if (entry == Entry.FULL) {
-            Endings.fail(execution, execution.node.full());
+            Endings.fail(execution, execution.host.node().full());
         }
     }
 
@@ -90,7 +93,7 @@ final class Admission {
 
     /// Waits for room in the queue. This slows down a program that spawns calls faster than the node runs them.
     /// An interrupt does not end the wait, but is kept for later code.
-    private Entry admitWhenThereIsRoom(LocalExecution execution) {
+    private Entry admitWhenThereIsRoom(Execution execution) {
         @Nullable Execution running = Execution.currentOrNull();
         if (running != null) {
             running.blocked();
@@ -116,7 +119,8 @@ final class Admission {
 
     /// Returns whether the function of a call may begin on this thread. Thousands of calls can have a thread when the
     /// first of them show that their function computes or blocks. The others then wait in the queue.
-    boolean confirm(Execution execution) {
+    @Override
+    public boolean confirm(Execution execution) {
         if (execution.ungated || execution.isStopping()) {
             return true;
         }
@@ -128,8 +132,8 @@ final class Admission {
             }
             return true;
         }
-        if (execution instanceof LocalExecution here) {
-            local.remove(here);
+        if (execution.isLocal()) {
+            local.remove(execution);
         }
         queue.reconsider(execution);
         checkQueued(execution);
@@ -137,7 +141,7 @@ final class Admission {
     }
 
     private void checkQueued(Execution execution) {
-        execution.node.evictions().admitted(execution);
+        evictions.admitted(execution);
         checkWaiting(execution);
     }
 
@@ -147,9 +151,9 @@ final class Admission {
     }
 
     private void register(Execution execution) {
-        if (execution instanceof LocalExecution here) {
-            local.add(here);
-            here.node.evictions().admitted(here);
+        if (execution.isLocal()) {
+            local.add(execution);
+            evictions.admitted(execution);
         }
     }
 
@@ -172,7 +176,8 @@ final class Admission {
     }
 
     /// Ends a call that was asked to stop, if it waits.
-    void withdraw(Execution execution) {
+    @Override
+    public void withdraw(Execution execution) {
         if (leave(execution, execution.state().waiting())) {
             Endings.fail(execution, Stops.failure(execution, false));
         }
@@ -220,7 +225,8 @@ final class Admission {
 
     /// Lends out the slot of a call whose function waits for another call. If several threads of the call wait,
     /// the first one lends the slot.
-    void lendSlot(Execution execution) {
+    @Override
+    public void lendSlot(Execution execution) {
         Family members = execution.family();
         boolean lends;
         synchronized (members) {
@@ -235,7 +241,8 @@ final class Admission {
 
     /// Takes the slot of a call back when the last of its threads has stopped waiting, even if this exceeds
     /// the limit.
-    void takeSlotBack(Execution execution) {
+    @Override
+    public void takeSlotBack(Execution execution) {
         Family members = execution.family();
         synchronized (members) {
             if (!members.endsToWait() || execution.ungated) {

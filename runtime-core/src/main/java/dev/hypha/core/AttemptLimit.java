@@ -47,7 +47,7 @@ final class AttemptLimit {
 
     private synchronized void setTimer(TimeLimit until) {
         if (!returned) {
-            timer = call.node.timers().afterNanos(until.remainingNanos(), this::expire);
+            timer = call.host.node().timers().afterNanos(until.remainingNanos(), this::expire);
         }
     }
 
@@ -111,7 +111,7 @@ final class AttemptLimit {
         Thread own = Objects.requireNonNull(call.thread());
         @Nullable Supplier<Optional<Thread>> worker = call.family().worker;
         Thread working = worker == null ? own : worker.get().orElse(own);
-        Failure failure = Failure.TimedOut.atTimeLimit(limit.time(), Relay.stackOf(call, working));
+        Failure failure = Failure.TimedOut.atTimeLimit(limit.time(), Invocation.stackOf(call, working));
         synchronized (this) {
             if (returned || call.isStopping()) {
                 return;

@@ -10,16 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Starts an attempt of a spawned call where the [Dispatcher] has placed it: on this node, or over a link.
 final class Attempts {
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Executions executions;
 
-    Attempts(NodeParts node) {
+    Attempts(NodeBase node, Executions executions) {
         this.node = node;
+        this.executions = executions;
     }
 
     /// Returns null, or why this node cannot start a call of the unit now
     @Nullable
     Failure runHere(SpawnedCall<?> call) {
-        @Nullable Failure fenced = node.fencing().refusal(call.call().function(), true);
+        @Nullable Failure fenced = node.status().fenceRefusal(call.call().function(), true);
         if (fenced != null) {
             call.failUnplaced(fenced);
             return null;
@@ -64,15 +66,15 @@ final class Attempts {
             return false; // its deadline has passed meanwhile
         }
         call.known().restoreHere();
-        LocalExecution execution = new LocalExecution(node, unit, call, arguments);
+        LocalExecution execution = new LocalExecution(executions.host(), unit, call, arguments);
         call.observer.placed(node.id(), call.attempt());
         execution.arrived(function, call.trace());
         if (!call.goesTo(execution)) {
             Endings.fail(execution, SpawnedCall.CANCELLED);
         } else if (function.isOperation()) {
-            node.executions().admission().admitOperation(execution);
+            executions.admission().admitOperation(execution);
         } else {
-            node.executions().admission().admitOwn(execution);
+            executions.admission().admitOwn(execution);
         }
         return true;
     }
@@ -87,7 +89,7 @@ final class Attempts {
     }
 
     void sendOver(CallerLink link, SpawnedCall<?> call) {
-        @Nullable Failure fenced = node.fencing().refusal(call.call().function(), false);
+        @Nullable Failure fenced = node.status().fenceRefusal(call.call().function(), false);
         if (fenced != null) {
             call.failUnplaced(fenced);
             return;

@@ -6,6 +6,7 @@ import dev.hypha.Placement;
 import dev.hypha.Strategy;
 import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.scheduling.Balancer;
+import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.transport.Features;
 import java.util.Collection;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Takes this node's waiting calls back, from here or from other nodes, when a [Balancer] finds room for them. As
@@ -23,16 +25,26 @@ final class Balancing {
     /// So many of each kind of the calls that a full node does not want yet can move in one tick.
     private static final int HELD_BACK_MAX = 64;
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Destinations destinations;
+    private final NodeHealth health;
+    private final Supplier<List<CallerLink>> links;
+
+    @GuardedBy("this")
     private final Balancer<NodeId, SpawnedCall<?>> balancer = new Balancer<>();
+
+    @GuardedBy("this")
     private @Nullable View view;
 
     /// What decides to which nodes a call may go.
     private record Kind(
             long function, Optional<String> unit, Placement placement, Set<NodeId> failedAt, Set<Object> refusedBy) {}
 
-    Balancing(NodeParts node) {
+    Balancing(NodeBase node, Destinations destinations, NodeHealth health, Supplier<List<CallerLink>> links) {
         this.node = node;
+        this.destinations = destinations;
+        this.health = health;
+        this.links = links;
     }
 
     private NodeId idOf(@Nullable CallerLink link) {
@@ -126,7 +138,7 @@ final class Balancing {
     }
 
     private void moveTo(NodeId to) {
-        List<Destination> all = node.peers().destinations().all();
+        List<Destination> all = destinations.all();
         List<Balancer.Move<NodeId, SpawnedCall<?>>> moves;
         synchronized (this) {
             moves = balancer.planFor(view(all), to, System.nanoTime());
@@ -146,11 +158,11 @@ final class Balancing {
 
     /// Moves calls to the nodes that are not busy, such as a new one. Called every tick.
     void tick() {
-        if (node.peers().destinations().isAlone()) {
+        if (destinations.isAlone()) {
             return;
         }
-        node.peers().links().forEach(this::addHeldBack);
-        List<Destination> all = node.peers().destinations().all();
+        links.get().forEach(this::addHeldBack);
+        List<Destination> all = destinations.all();
         List<Balancer.Move<NodeId, SpawnedCall<?>>> moves;
         synchronized (this) {
             moves = balancer.isEmpty() ? List.of() : balancer.plan(view(all), System.nanoTime());
@@ -164,7 +176,7 @@ final class Balancing {
         NodeSearch search = call.extras().search();
         if (!move.fromFull()) {
             search.directTo(move.to());
-        } else if (node.peers().destinations().roomFor(call, move.from()) instanceof Destination other) {
+        } else if (destinations.roomFor(call, move.from(), this::isBusy) instanceof Destination other) {
             if (search.refusingNodes().contains(other.info().id())) { // else it would be placed where it waits
                 search.directTo(other.info().id());
             }
@@ -183,6 +195,7 @@ final class Balancing {
     }
 
     @SuppressWarnings("ReferenceEquality") // each change of the nodes makes a new list
+    @GuardedBy("this")
     private View view(List<Destination> all) {
         @Nullable View known = view;
         if (known == null || known.source != all) {
@@ -232,13 +245,13 @@ final class Balancing {
             return other != null
                     && other.welcomes(call)
                     && !other.isFull(call.placement().rules().resources())
-                    && !(other.link == null && node.departure().isDraining())
-                    && node.fencing().refusal(call.function(), other.link == null) == null
+                    && !(other.link == null && node.status().isDraining())
+                    && node.status().fenceRefusal(call.function(), other.link == null) == null
                     && !spawned.known().history().failedNodes().contains(to)
-                    && !node.health().skipped(call).contains(to)
+                    && !health.skipped(call).contains(to)
                     && (present == null || Chooser.isAsNear(call.placement().strategy(), present.info(), other.info()))
                     && (move.fromFull()
-                            ? node.peers().destinations().roomFor(spawned, move.from()) != null
+                            ? destinations.roomFor(spawned, move.from(), Balancing.this::isBusy) != null
                             : other.link == null || other.link.knows(Features.PROCESSORS));
         }
     }

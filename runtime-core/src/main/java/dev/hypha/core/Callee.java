@@ -19,7 +19,8 @@ import org.slf4j.Logger;
 final class Callee {
     private static final Logger LOG = NodeLog.of(Callee.class);
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Runnable whenLearned;
     private final PeerInfo peer;
     private final Rooms rooms;
     private final UnitOffers units;
@@ -27,8 +28,9 @@ final class Callee {
     private volatile Abilities abilities;
     private volatile boolean stuck;
 
-    Callee(NodeParts node, PeerInfo peer) {
+    Callee(NodeBase node, Runnable whenLearned, PeerInfo peer) {
         this.node = node;
+        this.whenLearned = whenLearned;
         this.peer = peer;
         this.rooms = new Rooms(reportsRoom());
         this.units = new UnitOffers((peer.features() & Features.UNITS) == 0);
@@ -92,7 +94,7 @@ final class Callee {
         synchronized (this) {
             abilities = abilities.without(function, lack);
         }
-        node.peers().changed();
+        whenLearned.run();
         return true;
     }
 

@@ -37,7 +37,9 @@ import org.jspecify.annotations.Nullable;
 /// outcomes.
 final class CalleeSession implements FrameHandler {
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Executions executions;
+    private final Voting voting;
     private final Connection connection;
     private final ManagedConnection managed;
     private final Backlogs backlogs;
@@ -48,7 +50,7 @@ final class CalleeSession implements FrameHandler {
     private final OrphanedCalls orphans;
     private final SentFailures sentFailures = new SentFailures();
     private final CallNews news = new CallNews();
-    private final IdRing<RemoteExecution> executions = new IdRing<>();
+    private final IdRing<RemoteExecution> calls = new IdRing<>();
     private final IncomingCalls incoming;
 
     private volatile boolean closed;
@@ -62,20 +64,23 @@ final class CalleeSession implements FrameHandler {
     /// The numbers of calls that wait at the caller, by function.
     private volatile Map<Long, Long> unsent = Map.of();
 
-    CalleeSession(NodeParts node, Connection connection) {
+    CalleeSession(NodeBase node, Executions executions, Voting voting, Connection connection) {
         this.node = node;
+        this.executions = executions;
+        this.voting = voting;
         this.connection = connection;
         CallersTable callers = new CallersTable(connection.peer().identity());
-        this.consent = new StartConsent(this, node.executions().queue());
+        this.consent = new StartConsent(this, executions.queue());
         this.managed = ManagedConnection.of(connection);
         this.backlogs = new Backlogs(connection, callers.direct());
-        this.inlets = new ChannelInlets(node.channels(), connection, callers);
-        this.orphans = new OrphanedCalls(node, connection.peer());
-        this.incoming = new IncomingCalls(this, callers, executions);
+        this.inlets = new ChannelInlets(executions.host().channels(), connection, callers);
+        this.orphans = new OrphanedCalls(node, executions, voting, connection.peer());
+        this.incoming = new IncomingCalls(node, this, callers, calls);
     }
 
-    NodeParts node() {
-        return node;
+    /// All calls of the node, of which this session has some.
+    Executions owner() {
+        return executions;
     }
 
     ManagedConnection managed() {
@@ -96,11 +101,10 @@ final class CalleeSession implements FrameHandler {
         switch (frame.type()) {
             case FrameType.SPAWN -> incoming.onSpawn(frame);
             case FrameType.CANCEL -> incoming.onCancel(frame.id(), frame.flags());
-            case FrameType.PROCEED ->
-                consent.proceed(executions, frame.id(), RangeFrame.count(frame.flags(), frame.body()));
+            case FrameType.PROCEED -> consent.proceed(calls, frame.id(), RangeFrame.count(frame.flags(), frame.body()));
             case FrameType.AVOIDED -> avoided = AvoidedFrame.read(frame.body()).reasons();
             case FrameType.UNSENT -> unsent = UnsentFrame.read(frame.body()).calls();
-            case FrameType.VOTE -> node.peers().witnesses().onRequest(connection, frame);
+            case FrameType.VOTE -> voting.onRequest(connection, frame);
             case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
@@ -130,9 +134,9 @@ final class CalleeSession implements FrameHandler {
     void tellStuck() {
         boolean stuck;
         do {
-            stuck = node.executions().processors().isStuck();
+            stuck = executions.processors().isStuck();
             tellRoom(stuck ? ControlFlags.ROOM_STUCK : ControlFlags.ROOM_RECOVERED);
-        } while (stuck != node.executions().processors().isStuck());
+        } while (stuck != executions.processors().isStuck());
     }
 
     private void tellRoom(int flag) {
@@ -142,7 +146,7 @@ final class CalleeSession implements FrameHandler {
     }
 
     void ended(RemoteExecution execution) {
-        executions.remove(execution.callId(), execution);
+        calls.remove(execution.callId(), execution);
         if (closed) {
             forgetIfOver();
         }
@@ -150,8 +154,8 @@ final class CalleeSession implements FrameHandler {
 
     /// A closed session stays registered with the node until its detached calls have ended.
     private void forgetIfOver() {
-        if (executions.isEmpty()) {
-            node.executions().over(this);
+        if (calls.isEmpty()) {
+            executions.over(this);
         }
     }
 
@@ -162,9 +166,9 @@ final class CalleeSession implements FrameHandler {
     // ---- called by timers and drains
 
     void tellNews() {
-        news.tell(executions);
+        news.tell(calls);
         if (!closed && knows(Features.NESTED_AND_BACKLOG)) {
-            backlogs.look(executions);
+            backlogs.look(calls);
         }
         if (mustFlush) {
             flush();
@@ -187,11 +191,11 @@ final class CalleeSession implements FrameHandler {
     }
 
     List<RemoteExecution> executions() {
-        return executions.all();
+        return calls.all();
     }
 
     void forEach(Consumer<Execution> visitor) {
-        boolean unusedAll = executions.look(each -> {
+        boolean unusedAll = calls.look(each -> {
             visitor.accept(each);
             return true;
         });
@@ -229,9 +233,9 @@ final class CalleeSession implements FrameHandler {
     }
 
     /// Reports to the caller that all its calls have an outcome, if this is true. The node must be draining: then no
-    /// call can be added to [#executions] and run after this check.
+    /// call can be added to [#calls] and run after this check.
     void settled() {
-        if (executions.all().stream().allMatch(CalleeSession::isBeingRefused)) {
+        if (calls.all().stream().allMatch(CalleeSession::isBeingRefused)) {
             connection.send(new ControlFrame(FrameType.GOAWAY, ControlFlags.GOAWAY_SETTLED, 0));
         }
     }
@@ -239,7 +243,7 @@ final class CalleeSession implements FrameHandler {
     /// A call that arrives as the drain begins is in the table for a moment. Only an operation still starts then.
     private static boolean isBeingRefused(RemoteExecution call) {
         return !call.isStarted()
-                && !call.node.departure().isCutOff()
+                && !call.host.node().status().isCutOff()
                 && !Objects.requireNonNull(
                                 call.unit.functions().get(call.function().id()))
                         .isOperation();
@@ -261,7 +265,7 @@ final class CalleeSession implements FrameHandler {
     /// @return whether there is such a copy, and it will never start
     boolean replaceWaiting(long sequence) {
         Map<Long, RemoteExecution> known = copies.isEmpty()
-                ? executions.all().stream()
+                ? calls.all().stream()
                         .collect(Collectors.toMap(each -> each.id().sequence(), each -> each, (one, _) -> one))
                 : copies;
         @Nullable RemoteExecution copy = known.get(sequence);
@@ -276,7 +280,7 @@ final class CalleeSession implements FrameHandler {
             managed.giveUp(new CloseReason(
                     CloseReason.Kind.BROKEN, "the caller has sent its calls again over a new connection"));
         }
-        node.executions().admission().checkWaiting(copy);
+        executions.admission().checkWaiting(copy);
         return true;
     }
 
@@ -299,7 +303,7 @@ final class CalleeSession implements FrameHandler {
     /// Cancels the calls whose outcomes nobody can receive, and leaves the detached ones to [OrphanedCalls].
     private void leaveCalls() {
         ErrorGuard.untilMemory(() -> {
-            List<RemoteExecution> left = executions.all();
+            List<RemoteExecution> left = calls.all();
             left.stream().filter(RemoteExecution::detached).forEach(orphans::add);
             left.removeIf(RemoteExecution::detached);
             if (!left.isEmpty()) {

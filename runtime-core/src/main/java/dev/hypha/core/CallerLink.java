@@ -31,7 +31,8 @@ import org.slf4j.Logger;
 final class CallerLink implements ChannelLink, FrameHandler {
     private static final Logger LOG = NodeLog.of(CallerLink.class);
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Routing routing;
     private final Connection connection;
     private final Owner owner;
     private final Callee callee;
@@ -60,12 +61,13 @@ final class CallerLink implements ChannelLink, FrameHandler {
         void closed(CallerLink link);
     }
 
-    CallerLink(NodeParts node, Connection connection, Owner owner) {
+    CallerLink(NodeBase node, Routing routing, Connection connection, Owner owner) {
         this.node = node;
+        this.routing = routing;
         this.connection = connection;
         this.owner = owner;
-        this.callee = new Callee(node, connection.peer());
-        this.outgoing = new OutgoingCalls(node, this);
+        this.callee = new Callee(node, routing.destinations()::changed, connection.peer());
+        this.outgoing = new OutgoingCalls(routing, this);
     }
 
     OutgoingCalls outgoing() {
@@ -183,26 +185,26 @@ final class CallerLink implements ChannelLink, FrameHandler {
             case FrameType.CHECKPOINT -> outgoing.onCheckpoint(frame);
             case FrameType.NESTED -> outgoing.onNested(frame);
             case FrameType.BACKLOG -> outgoing.onBacklog(frame);
-            case FrameType.VOTE -> node.peers().witnesses().onAnswer(this, frame);
+            case FrameType.VOTE -> routing.witnesses().onAnswer(this, frame);
             case FrameType.GOAWAY -> onGoAway(frame.flags());
             case FrameType.FORMS -> agreedCodec = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
             case FrameType.FACTS -> {
                 callee.reported(FactsFrame.read(frame.body()));
-                node.peers().changed();
+                routing.destinations().changed();
             }
             case FrameType.FUNCTIONS -> {
                 callee.reported(FunctionsFrame.read(frame.body()));
-                node.peers().changed();
+                routing.destinations().changed();
             }
             case FrameType.UNIT -> {
                 UnitFrame change = UnitFrame.read(frame.flags(), frame.body());
                 callee.units().apply(change);
                 if (change instanceof UnitFrame.Complete) {
-                    node.peers().destinations().lookAgain(); // each connection brings one, which changes no view
+                    routing.destinations().lookAgain(); // each connection brings one, which changes no view
                 } else {
-                    node.peers().changed();
+                    routing.destinations().changed();
                 }
             }
             case FrameType.ROOM -> onRoom(frame);
@@ -219,17 +221,17 @@ final class CallerLink implements ChannelLink, FrameHandler {
         if ((flags & ControlFlags.GOAWAY_CUTS_OFF) != 0) {
             cutOff = true;
         }
-        node.peers().changed();
+        routing.destinations().changed();
     }
 
     private void onRoom(IncomingFrame frame) {
         if ((frame.flags() & ControlFlags.ROOM_PROCESSOR) != 0) {
-            node.balancing().idle(this);
+            routing.balancing().idle(this);
         } else if ((frame.flags() & (ControlFlags.ROOM_STUCK | ControlFlags.ROOM_RECOVERED)) != 0) {
             callee.reportedStuck((frame.flags() & ControlFlags.ROOM_STUCK) != 0);
-            node.peers().changed();
+            routing.destinations().changed();
         } else {
-            node.balancing().hasRoom(this, RoomFrame.read(frame.body()).resources());
+            routing.balancing().hasRoom(this, RoomFrame.read(frame.body()).resources());
         }
     }
 
@@ -272,20 +274,20 @@ final class CallerLink implements ChannelLink, FrameHandler {
             LOG.debug("node {} has closed a connection to {} on which nothing was left", node.id(), peerId());
         } else if (draining || isGoodbye(reason)) {
             LOG.info("node {} sees {} leave: {}", node.id(), peerId(), reason);
-        } else if (!node.departure().isClosed() && reason.kind() != CloseReason.Kind.LOCAL) {
+        } else if (!node.status().isClosed() && reason.kind() != CloseReason.Kind.LOCAL) {
             LOG.warn("node {} lost its connection to {}: {}", node.id(), peerId(), reason);
         }
         if (!parted
                 && !draining
                 && reason.kind() != CloseReason.Kind.REMOTE
                 && connection.peer().hello().runsCalls()) {
-            node.peers().witnesses().lost(peerId());
+            routing.witnesses().lost(peerId());
         }
-        node.peers().witnesses().onClosed(this);
+        routing.witnesses().onClosed(this);
         node.events().connectionClosed(connection, true);
         node.gossip().closed(connection);
         node.services().closed(connection);
-        node.balancing().closed(this);
+        routing.balancing().closed(this);
         owner.closed(this);
         outlets.onClosed(reason);
         ErrorGuard.untilMemory(() -> outgoing.onClosed(reason));

@@ -18,6 +18,7 @@ import dev.hypha.core.internal.channels.RemoteChannelWriter;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
+import dev.hypha.core.internal.support.GuardedBy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,16 +30,31 @@ import org.jspecify.annotations.Nullable;
 /// A name has at most one open receiver, and a receiver accepts one sender in its lifetime. A sender that opens first
 /// waits here as an empty [ChannelInbox], which has no credit until a receiver takes it over.
 final class Channels implements ChannelHost {
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Links links;
     private final ChannelOptions options;
+
+    @GuardedBy("this")
     private final Map<String, ChannelReader> readers = new HashMap<>();
+
+    @GuardedBy("this")
     private final Map<String, Waiting> waiting = new HashMap<>();
+
+    /// The connections over which senders reach other nodes.
+    interface Links {
+        @Nullable
+        ChannelLink linkTo(NodeId other);
+
+        /// Runs an action once, at the next change of the connections or after a timeout.
+        void whenChanged(Runnable action, long timeoutNanos);
+    }
 
     /// A sender that waits for its receiver.
     private record Waiting(ChannelInbox inbox, Callers callers, Future<?> timeout) {}
 
-    Channels(NodeParts node) {
+    Channels(NodeBase node, Links links) {
         this.node = node;
+        this.links = links;
         this.options = node.options().channels();
     }
 
@@ -59,12 +75,12 @@ final class Channels implements ChannelHost {
 
     @Override
     public @Nullable ChannelLink linkTo(NodeId other) {
-        return node.peers().linkTo(other);
+        return links.linkTo(other);
     }
 
     @Override
     public void whenLinksChange(Runnable action, long nanosAtMost) {
-        node.peers().destinations().whenChanged(action, nanosAtMost);
+        links.whenChanged(action, nanosAtMost);
     }
 
     // ---- called by running calls
@@ -147,6 +163,7 @@ final class Channels implements ChannelHost {
     /// Lets a sender wait for its receiver. Called with the lock.
     ///
     /// @return why the sender may not wait, or null if it may
+    @GuardedBy("this")
     private @Nullable String await(ChannelAddress address, ChannelInbox inbox, Callers callers) {
         @Nullable Waiting before = waiting.get(address.name());
         if (before != null) {

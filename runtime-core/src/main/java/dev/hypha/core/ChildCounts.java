@@ -2,12 +2,11 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
-import dev.hypha.core.internal.caller.CallerState;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Counts how the children of a call have ended. The lock of its [Family] guards it.
+/// Counts how the children of a call have ended. The lock of its [Children] guards it.
 final class ChildCounts {
     private long spawned;
     private long succeeded;
@@ -18,7 +17,7 @@ final class ChildCounts {
         spawned++;
     }
 
-    void ended(SpawnedCall<?> child) {
+    void ended(ChildCall<?> child) {
         @Nullable Failure failure = child.failureNow();
         if (failure == null) {
             succeeded++;
@@ -29,10 +28,9 @@ final class ChildCounts {
     }
 
     /// @param unfinished the children that have not ended; all others that are not counted were cancelled
-    FanOut with(List<SpawnedCall<?>> unfinished, int attempt) {
-        int running = (int) unfinished.stream()
-                .filter(child -> CallerState.mayRun(child.state()))
-                .count();
+    FanOut with(List<ChildCall<?>> unfinished, int attempt) {
+        int running =
+                (int) unfinished.stream().filter(child -> !child.waitsToStart()).count();
         return new FanOut(
                 attempt,
                 succeeded,

@@ -1,6 +1,6 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.support.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,23 +11,28 @@ import org.jspecify.annotations.Nullable;
 ///
 /// They form a doubly linked list through the calls themselves, so that a million of them need no more memory.
 final class Children {
-    private static final int CHILDREN_LISTED_MAX = 100;
+    static final int CHILDREN_LISTED_MAX = 100;
 
-    private @Nullable SpawnedCall<?> first;
+    @GuardedBy("this")
+    private @Nullable ChildCall<?> first;
 
+    @GuardedBy("this")
     private @Nullable ChildCounts counts;
 
+    @GuardedBy("this")
     private boolean ended;
 
     /// The number of children that are unfinished, or whose functions or nested calls still run.
+    @GuardedBy("this")
     private int unsettled;
 
+    @GuardedBy("this")
     private @Nullable Runnable whenSettled;
 
     /// Adds a child.
     ///
     /// @return false if the parent has ended: the child must not start
-    synchronized boolean add(SpawnedCall<?> child) {
+    synchronized boolean add(ChildCall<?> child) {
         if (ended) {
             return false;
         }
@@ -44,12 +49,12 @@ final class Children {
         return true;
     }
 
-    synchronized void remove(SpawnedCall<?> child) {
-        @Nullable SpawnedCall<?> next = child.nextSibling;
-        @Nullable SpawnedCall<?> previous = child.previousSibling;
+    synchronized void remove(ChildCall<?> child) {
+        @Nullable ChildCall<?> next = child.nextSibling;
+        @Nullable ChildCall<?> previous = child.previousSibling;
         if (previous != null) {
             previous.nextSibling = next;
-        } else if (first == child) {
+        } else if (child.equals(first)) {
             first = next;
         } else {
             return;
@@ -67,9 +72,9 @@ final class Children {
         }
     }
 
-    synchronized List<SpawnedCall<?>> all() {
-        List<SpawnedCall<?>> children = new ArrayList<>();
-        for (SpawnedCall<?> child = first; child != null; child = child.nextSibling) {
+    synchronized List<ChildCall<?>> all() {
+        List<ChildCall<?>> children = new ArrayList<>();
+        for (ChildCall<?> child = first; child != null; child = child.nextSibling) {
             children.add(child);
         }
         return children;
@@ -78,26 +83,13 @@ final class Children {
     /// Whether one of the newest children waits for resources: on this node, or in the queue of another one.
     synchronized boolean anyWaitsForResources() {
         int left = CHILDREN_LISTED_MAX;
-        for (SpawnedCall<?> child = first; child != null && left-- > 0; child = child.nextSibling) {
-            boolean waits = child.target() instanceof LocalExecution here
-                    ? here.state().waitsFor(Wait.QUEUE)
-                    : child.isQueuedThere();
-            if (waits && !child.call().placement().rules().resources().isEmpty()) {
+        for (ChildCall<?> child = first; child != null && left-- > 0; child = child.nextSibling) {
+            if (child.waitsInQueue()
+                    && !child.call().placement().rules().resources().isEmpty()) {
                 return true;
             }
         }
         return false;
-    }
-
-    /// The children, as operators see them.
-    TaskDetails.Kin kin() {
-        List<SpawnedCall<?>> children = all();
-        List<TaskDetails.Child> some = children.stream()
-                .skip(Math.max(0, children.size() - CHILDREN_LISTED_MAX)) // the oldest are last, and may be stuck
-                .map(each ->
-                        new TaskDetails.Child(each.id(), each.call().function().name()))
-                .toList();
-        return new TaskDetails.Kin(Optional.empty(), some, children.size());
     }
 
     /// Counts the children, if there were any.
@@ -116,7 +108,7 @@ final class Children {
         synchronized (this) {
             ended = true;
         }
-        all().forEach(SpawnedCall::cancel);
+        all().forEach(ChildCall::cancel);
     }
 
     synchronized boolean areSettled() {

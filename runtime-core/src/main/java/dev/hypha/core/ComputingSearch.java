@@ -22,7 +22,7 @@ final class ComputingSearch {
     private static final int SKIPPED_TICKS_MAX = 10;
     private static final int LONG_QUEUE = 64;
 
-    private final NodeParts node;
+    private final Executions executions;
     private final AtomicInteger delegations = new AtomicInteger();
     private final Found nothing = new Found(0, 0);
     private long number;
@@ -30,8 +30,8 @@ final class ComputingSearch {
     private int skippedTicks;
     private int visited;
 
-    ComputingSearch(NodeParts node) {
-        this.node = node;
+    ComputingSearch(Executions executions) {
+        this.executions = executions;
     }
 
     /// Counts a call that may compute although no virtual thread runs.
@@ -53,7 +53,7 @@ final class ComputingSearch {
         lastNanos = now;
         skippedTicks = 0;
         number++;
-        if (delegations.get() == 0 && (node.executions().queue().slots().taken() == 0 || areManyAndAllWait())) {
+        if (delegations.get() == 0 && (executions.queue().slots().taken() == 0 || areManyAndAllWait())) {
             return nothing;
         }
         if (onlyWaitBeside(sampled) && number % SKIPPED_TICKS_MAX != 0) {
@@ -61,7 +61,7 @@ final class ComputingSearch {
         }
         Found found = new Found(number, nanos);
         visited = 0;
-        node.executions().forEachAdmitted(each -> {
+        executions.forEachAdmitted(each -> {
             visited++;
             found.visit(each);
         });
@@ -70,8 +70,8 @@ final class ComputingSearch {
 
     /// Whether the search would read a long queue, and find nothing new among the few calls that run.
     private boolean onlyWaitBeside(int sampled) {
-        return node.executions().queue().waiting() > LONG_QUEUE
-                && Math.max(delegations.get(), node.executions().queue().slots().taken()) <= sampled;
+        return executions.queue().waiting() > LONG_QUEUE
+                && Math.max(delegations.get(), executions.queue().slots().taken()) <= sampled;
     }
 
     private boolean areManyAndAllWait() {

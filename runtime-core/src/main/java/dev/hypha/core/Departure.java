@@ -1,85 +1,34 @@
 package dev.hypha.core;
 
 import dev.hypha.DrainReport;
-import dev.hypha.core.internal.support.Once;
 import dev.hypha.transport.Transport;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// The steps in which a node leaves: it is retired, drains, is cut off from its calls, and is closed. A step is
 /// never undone.
 final class Departure {
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Executions executions;
+    private final Dispatcher dispatcher;
+    private final Peers peers;
     private final Consumer<Consumer<Transport>> freeing;
     private final AtomicBoolean begun = new AtomicBoolean();
-    private final List<Runnable> retirement = new CopyOnWriteArrayList<>();
     private volatile Runnable farewell = () -> {};
-    private volatile boolean retired;
-    private volatile boolean draining;
-    private volatile boolean cutOff;
-    private volatile boolean closed;
-    private volatile boolean settled;
 
     /// @param freeing frees everything that the node holds, and ends its transport with the given action
-    Departure(NodeParts node, Consumer<Consumer<Transport>> freeing) {
+    Departure(
+            NodeBase node,
+            Executions executions,
+            Dispatcher dispatcher,
+            Peers peers,
+            Consumer<Consumer<Transport>> freeing) {
         this.node = node;
+        this.executions = executions;
+        this.dispatcher = dispatcher;
+        this.peers = peers;
         this.freeing = freeing;
-    }
-
-    /// Accepts no more calls from the node's own program, except those that running tasks spawn.
-    void retire() {
-        retired = true;
-        retirement.forEach(Runnable::run);
-    }
-
-    /// Runs an action once, when the node is retired, unless it is killed.
-    void whenRetired(Runnable action) {
-        Runnable once = new Once(action);
-        retirement.add(once);
-        if (retired) {
-            once.run();
-        }
-    }
-
-    boolean isRetired() {
-        return retired;
-    }
-
-    /// Throws if the calling thread may spawn no call any more. Running calls still may while the node drains.
-    void checkSpawn() {
-        if (closed || (retired && Execution.currentOrNull() == null)) {
-            throw new IllegalStateException("HYP-RUN-001 the runtime of node " + node.id() + " is closed");
-        }
-    }
-
-    boolean isDraining() {
-        return draining;
-    }
-
-    /// Notes that all calls which have run here have their outcomes, for the callers that connect after that.
-    void settled() {
-        settled = true;
-    }
-
-    boolean isSettled() {
-        return settled;
-    }
-
-    /// From now on calls may end because the node ends. Their stored checkpoints are kept.
-    void cutOff() {
-        cutOff = true;
-    }
-
-    boolean isCutOff() {
-        return cutOff;
-    }
-
-    boolean isClosed() {
-        return closed;
     }
 
     void farewell(Runnable action) {
@@ -87,9 +36,8 @@ final class Departure {
     }
 
     DrainReport drain(Duration timeout) throws InterruptedException {
-        draining = true;
-        retire();
-        return new Drain(node).run(timeout);
+        node.status().beginDrain();
+        return new Drain(node, executions, dispatcher, peers).run(timeout);
     }
 
     DrainReport leave(Duration timeout) {
@@ -102,13 +50,13 @@ final class Departure {
             report = drain(interrupted ? Duration.ZERO : timeout);
         } catch (InterruptedException e) {
             interrupted = true;
-            report = new Drain(node).cutOff();
+            report = new Drain(node, executions, dispatcher, peers).cutOff();
         }
-        cutOff = true;
+        node.status().cutOff();
         node.services().leave();
         farewell.run();
-        closed = true;
-        node.peers().close();
+        node.status().closed();
+        peers.close();
         freeing.accept(Transport::close);
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -116,27 +64,13 @@ final class Departure {
         return report;
     }
 
-    /// Whether the node has no work, apart from one call: no other call runs or waits here, and each other call
-    /// that the node has spawned has its outcome.
-    boolean isQuiet(@Nullable Execution but) {
-        int own = but instanceof LocalExecution here
-                        && here.node.equals(node)
-                        && !here.spawned().isDone()
-                ? 1
-                : 0;
-        // In this order, because a call that runs here may detach another and end.
-        return node.executions().isIdle(but) && node.dispatcher().open().count() <= own;
-    }
-
     void kill() {
         if (!begun.compareAndSet(false, true)) {
             return;
         }
-        retired = true;
-        cutOff = true;
-        closed = true;
+        node.status().killed();
         freeing.accept(Transport::abort);
-        node.peers().close();
-        node.executions().all().forEach(Execution::cancel);
+        peers.close();
+        executions.all().forEach(Execution::cancel);
     }
 }

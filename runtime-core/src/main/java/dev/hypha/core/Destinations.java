@@ -9,6 +9,7 @@ import dev.hypha.core.internal.caller.DrainedNodes;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
+import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.core.internal.support.Once;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.placement.internal.Eligible;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The nodes that a placement admits are computed once for each change of the nodes, not for each call.
 final class Destinations {
-    private final NodeParts node;
+    private final NodeBase node;
+    private final NodeHealth health;
+    private final SuspectCalls suspects;
     private final Supplier<List<Destination>> source;
     private final DrainedNodes drained = new DrainedNodes();
     private final Chooser chooser = new Chooser();
@@ -38,8 +42,10 @@ final class Destinations {
     private volatile @Nullable UnitView units;
 
     /// @param source creates the destinations from the present connections
-    Destinations(NodeParts node, Supplier<List<Destination>> source) {
+    Destinations(NodeBase node, NodeHealth health, SuspectCalls suspects, Supplier<List<Destination>> source) {
         this.node = node;
+        this.health = health;
+        this.suspects = suspects;
         this.source = source;
         this.view = NodesView.none(function -> node.functions().get(function) != null);
     }
@@ -69,7 +75,7 @@ final class Destinations {
             chosen = best(remaining, call, spawned.sequence(), tried, failedAt, spawned);
         }
         if (chosen != null) {
-            node.health().placed(call, chosen.info().id());
+            health.placed(call, chosen.info().id());
             return chosen.choice;
         }
         @Nullable Choice operated = operated(call, current, tried);
@@ -119,7 +125,7 @@ final class Destinations {
         SpawnExtras more = spawned.known();
         boolean hasKey = call.options().idempotencyKey().isPresent()
                 || Chooser.isWorthWaiting(call.placement().strategy());
-        return node.suspects().place(spawned, occupied -> {
+        return suspects.place(spawned, occupied -> {
             if (hasKey) {
                 return occupied.contains(usual.info().id()) ? null : usual;
             }
@@ -144,7 +150,7 @@ final class Destinations {
     private boolean mayReturn(SpawnedCall<?> spawned) {
         Call<?> call = spawned.call();
         return !call.placement().rejecting()
-                && !FunctionInfo.isInternal(call.function().name())
+                && !FunctionNames.isInternal(call.function().name())
                 && (spawned.known().search().refusingNodes().isEmpty()
                         || call.placement().rules().node().isEmpty())
                 && drained.anyAdmits(call, node.options().placementTimeout());
@@ -181,7 +187,7 @@ final class Destinations {
             Set<Object> tried,
             Set<NodeId> failedAt,
             SpreadCounts.@Nullable Holder holder) {
-        Set<NodeId> skipped = node.health().skipped(call);
+        Set<NodeId> skipped = health.skipped(call);
         @Nullable Destination chosen = null;
         if (!failedAt.isEmpty() && !Chooser.isWorthWaiting(call.placement().strategy())) {
             chosen = chooser.choose(current, call, sequence, union(tried, skipped, failedAt), holder);
@@ -212,7 +218,7 @@ final class Destinations {
     ///
     /// @return null if there is none
     @Nullable
-    Destination roomFor(SpawnedCall<?> spawned, NodeId waitsAt) {
+    Destination roomFor(SpawnedCall<?> spawned, NodeId waitsAt, Predicate<NodeId> isBusy) {
         Call<?> call = spawned.call();
         NodesView<Destination> current = current();
         Map<String, Long> resources = call.placement().rules().resources();
@@ -222,22 +228,20 @@ final class Destinations {
         @Nullable Destination from = current.find(waitsAt);
         // A node that fails calls always has room.
         Set<Object> excluded = union(
-                Set.of(waitsAt),
-                node.health().skipped(call),
-                spawned.known().history().failedNodes());
+                Set.of(waitsAt), health.skipped(call), spawned.known().history().failedNodes());
         if (!spawned.known().search().expectsSuccessor()) { // else the last of them was only away, and may be back
             excluded.addAll(spawned.known().search().refusingNodes());
         }
         @Nullable Destination other = chooser.choose(current, call, spawned.sequence(), excluded, null);
         while (other != null
                 && !other.isFull(resources)
-                && node.balancing().isBusy(other.info().id())
+                && isBusy.test(other.info().id())
                 && excluded.add(other.info().id())) { // the next one may have a free processor too
             other = chooser.choose(current, call, spawned.sequence(), excluded, null);
         }
         return other != null
                         && !other.isFull(resources)
-                        && !node.balancing().isBusy(other.info().id())
+                        && !isBusy.test(other.info().id())
                         && (from == null || isAsNear(call, from, other))
                 ? other
                 : null;
@@ -255,6 +259,13 @@ final class Destinations {
     @Nullable
     Destination find(NodeId id) {
         return current().find(id);
+    }
+
+    /// The link to a node, if it is connected.
+    @Nullable
+    CallerLink linkTo(NodeId id) {
+        @Nullable Destination found = find(id);
+        return found == null ? null : found.link;
     }
 
     /// The number of the present view, for [#whenChangedSince].
@@ -298,9 +309,7 @@ final class Destinations {
                 ? own
                 : own.in(units(current).versionOf(own.unit().get()));
         return new PlacementReasons(current, call)
-                .explain(
-                        best(current, call, sequence, Set.of(), Set.of(), null),
-                        each -> node.health().reason(call, each));
+                .explain(best(current, call, sequence, Set.of(), Set.of(), null), each -> health.reason(call, each));
     }
 
     // ---- changes

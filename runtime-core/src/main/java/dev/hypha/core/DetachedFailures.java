@@ -3,11 +3,10 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
-import dev.hypha.core.internal.caller.SpawnExtras;
+import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Logs the failure of a detached call, because nobody reads its outcome. The caller does that after the last attempt,
@@ -18,7 +17,7 @@ final class DetachedFailures {
     private DetachedFailures() {}
 
     static void warn(NodeId node, FunctionDescriptor<?, ?> function, TaskId id, Optional<String> name, Failure why) {
-        if (FunctionInfo.isInternal(function.name())) {
+        if (FunctionNames.isInternal(function.name())) {
             return; // libraries watch their tasks themselves
         }
         LOG.warn(
@@ -32,17 +31,5 @@ final class DetachedFailures {
                 why instanceof Failure.Threw threw
                         ? "\n" + threw.thrown().stackTrace().stripTrailing()
                         : "");
-    }
-
-    /// Logs the outcome of a detached call on the node that has spawned it, unless its callee does that.
-    static void warnIfFailed(SpawnedCall<?> call) {
-        @Nullable Failure failure = call.failureNow();
-        SpawnExtras more = call.known();
-        // A node that refuses the call as a repetition has it, and logs its failure itself.
-        if (failure != null
-                && !more.isHandedOver()
-                && !(more.history().isResent() && failure.code().equals("HYP-CALL-009"))) {
-            warn(call.node.id(), call.call().function(), call.id(), call.call().name(), failure);
-        }
     }
 }

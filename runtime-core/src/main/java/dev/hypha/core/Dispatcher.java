@@ -17,26 +17,37 @@ import org.jspecify.annotations.Nullable;
 /// keeps the calls that wait for a node or for their next attempt.
 final class Dispatcher {
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Routing routing;
+    private final Executions executions;
     private final PendingCalls pending = new PendingCalls();
     private final OpenCalls open = new OpenCalls();
     private final NodeWaits nodeWaits;
     private final Attempts attempts;
-    private final UnsentCalls unsent;
 
-    Dispatcher(NodeParts node) {
+    Dispatcher(NodeBase node, Routing routing, Executions executions) {
         this.node = node;
-        this.nodeWaits = new NodeWaits(node);
-        this.attempts = new Attempts(node);
-        this.unsent = new UnsentCalls(node);
+        this.routing = routing;
+        this.executions = executions;
+        this.nodeWaits = new NodeWaits(node, routing.destinations());
+        this.attempts = new Attempts(node, executions);
+    }
+
+    NodeBase node() {
+        return node;
+    }
+
+    Routing routing() {
+        return routing;
+    }
+
+    /// Where the attempts run that stay on this node.
+    Executions executions() {
+        return executions;
     }
 
     Attempts attempts() {
         return attempts;
-    }
-
-    UnsentCalls unsent() {
-        return unsent;
     }
 
     OpenCalls open() {
@@ -45,6 +56,25 @@ final class Dispatcher {
 
     PendingCalls pending() {
         return pending;
+    }
+
+    /// Whether the node has no work, apart from one call: no other call runs or waits here, and each other call
+    /// that the node has spawned has its outcome.
+    boolean isQuiet(@Nullable Execution but) {
+        int own = but instanceof LocalExecution here
+                        && here.host.node().equals(node)
+                        && !here.spawned().isDone()
+                ? 1
+                : 0;
+        // In this order, because a call that runs here may detach another and end.
+        return executions.isIdle(but) && open.count() <= own;
+    }
+
+    /// Throws if the calling thread may spawn no call any more. Running calls still may while the node drains.
+    void checkSpawn() {
+        if (node.status().isClosed() || (node.status().isRetired() && Execution.currentOrNull() == null)) {
+            throw new IllegalStateException("HYP-RUN-001 the runtime of node " + node.id() + " is closed");
+        }
     }
 
     /// Starts the first attempt of a call.
@@ -59,7 +89,7 @@ final class Dispatcher {
     void spawn(SpawnedCall<?> call, TimeLimit scope) {
         open.begin();
         try {
-            node.departure().checkSpawn();
+            checkSpawn();
         } catch (IllegalStateException e) {
             call.nodeClosed();
             throw e;
@@ -125,9 +155,9 @@ final class Dispatcher {
             return;
         }
         long view = search.expectsSuccessor() || call.call().options().retry().attempts() > 1
-                ? node.peers().destinations().viewNumber()
+                ? routing.destinations().viewNumber()
                 : 0;
-        switch (node.peers().destinations().choose(call)) {
+        switch (routing.destinations().choose(call)) {
             case Choice.Here _ -> runHere(call);
             case Choice.There(var link) -> attempts.sendOver(link, call);
             case Choice.Apart _ -> placeAfter(call, new WaitReason.OtherSuspects());
@@ -154,7 +184,7 @@ final class Dispatcher {
     private void stopSearching(SpawnedCall<?> call, Choice.NoNode none) {
         NodeSearch search = call.known().search();
         switch (none) {
-            case Choice.Later _ -> call.failUnplaced(node.peers().destinations().unplaced(call.call()));
+            case Choice.Later _ -> call.failUnplaced(routing.destinations().unplaced(call.call()));
             case Choice.NoNode _
             when call.known().history().lastRun() instanceof Failure.Moved -> call.failUnplaced(search.lastRefusal());
             case Choice.Unable(var why) -> call.failUnplaced(why);
@@ -200,7 +230,7 @@ final class Dispatcher {
         switch (reason) {
             case WaitReason.Ready _ -> wake(call);
             case WaitReason.Rate rated -> RatedAttempt.await(call, rated.rate());
-            case WaitReason.OtherSuspects _ -> node.suspects().await(call);
+            case WaitReason.OtherSuspects _ -> routing.suspects().await(call);
             case WaitReason.Retry(long nanos) -> wakeAfter(call, nanos);
             case WaitReason.Successor(long nanos) -> wakeAfter(call, nanos);
             case WaitReason.Capacity(long nanos) -> wakeAfter(call, nanos);
@@ -210,7 +240,7 @@ final class Dispatcher {
     }
 
     private void wakeAtChange(SpawnedCall<?> call, long view, long timeoutNanos) {
-        node.peers().destinations().whenChangedSince(view, () -> wake(call), timeoutNanos);
+        routing.destinations().whenChangedSince(view, () -> wake(call), timeoutNanos);
     }
 
     private void wakeAfter(SpawnedCall<?> call, long pauseNanos) {

@@ -19,22 +19,26 @@ final class Drain {
     private static final long CANCEL_SLACK_MILLIS = 1_000;
     private static final int NAMED_MAX = 20;
 
-    private final NodeParts node;
+    private final NodeBase node;
     private final Executions executions;
+    private final Dispatcher dispatcher;
+    private final Peers peers;
     private final int movedBefore;
     private final @Nullable Execution drainer = Execution.currentOrNull();
     private List<Execution> running = List.of();
     private final Set<Execution> cut = new LinkedHashSet<>();
     private int handedBack;
 
-    Drain(NodeParts node) {
+    Drain(NodeBase node, Executions executions, Dispatcher dispatcher, Peers peers) {
         this.node = node;
-        this.executions = node.executions();
+        this.executions = executions;
+        this.dispatcher = dispatcher;
+        this.peers = peers;
         this.movedBefore = executions.movedSoFar();
     }
 
     DrainReport run(Duration timeout) throws InterruptedException {
-        node.peers().changed();
+        peers.changed();
         executions.goAway();
         Set<Execution> all = new LinkedHashSet<>(others()); // now: handing calls back may let others end
         handedBack =
@@ -48,13 +52,13 @@ final class Drain {
                 boolean unusedMoved = remote.moveIfPossible(); // else perhaps at its next checkpoint
             }
         }
-        if (!Quiet.await(timeout, () -> node.departure().isQuiet(drainer))) {
+        if (!Quiet.await(timeout, () -> dispatcher.isQuiet(drainer))) {
             cancelRest();
             boolean unusedInTime =
                     Quiet.await(node.options().cancelGrace().plusMillis(CANCEL_SLACK_MILLIS), () -> others().isEmpty());
         }
         if (cut.isEmpty()) { // otherwise a function may have run without an outcome
-            node.departure().settled();
+            node.status().settled();
             executions.settled();
         }
         return report();
@@ -67,7 +71,7 @@ final class Drain {
     }
 
     private void cancelRest() {
-        node.departure().cutOff();
+        node.status().cutOff();
         executions.cutOff();
         List<Execution> rest = others();
         rest.removeIf(each -> each.state().reason() == Cancellation.Reason.MOVED);
@@ -116,6 +120,6 @@ final class Drain {
                 handedBack,
                 moved,
                 cut.size(),
-                node.dispatcher().pending().all().size() + node.peers().outstanding());
+                dispatcher.pending().all().size() + peers.outstanding());
     }
 }

@@ -41,7 +41,7 @@ final class Endings {
             if (members != null) {
                 Thread.startVirtualThread(members::end); // it may have to wait for room in a connection
             }
-            call.node.executions().processors().abandoned(call);
+            call.host.load().abandoned(call);
         }
     }
 
@@ -75,13 +75,13 @@ final class Endings {
             members.evictNever();
             members.releaseLocks(); // an abandoned function still runs
         }
-        call.node.executions().keys().ended(call, value, reported);
+        call.host.keys().ended(call, value, reported);
         return reported;
     }
 
     /// Gives back those of some things that the call still holds. Its processor goes with its resources.
     static void free(Execution call, int what) {
-        NodeQueue queue = call.node.executions().queue();
+        ExecutionHost.Grants grants = call.host.grants();
         int held = call.state().release(what);
         if ((held & (CalleeState.ARGUMENTS | CalleeState.CREDIT)) != 0) {
             call.freeFrame(held);
@@ -93,13 +93,13 @@ final class Endings {
             }
         }
         if ((held & CalleeState.SLOT) != 0) {
-            queue.giveSlotBack();
+            grants.giveSlotBack();
         }
         if ((held & CalleeState.RESOURCES) != 0) {
             call.resourcesChanged(false);
         }
         if ((what & CalleeState.RESOURCES) != 0 && (call.ticket != null || call.manyFollow)) {
-            queue.leave(call);
+            grants.leave(call);
         }
     }
 
@@ -107,13 +107,7 @@ final class Endings {
     ///
     /// @param failure null for a success
     static void record(Execution call, @Nullable Failure failure) {
-        NodeParts node = call.node;
-        if (node.keepsHistory()) {
-            node.history().ended(call, failure);
-        }
-        if (call.isStarted() || !TaskHistory.isRefusal(failure)) {
-            node.taskEvents().tell(failure == null ? TaskEvent.Kind.COMPLETED : TaskEvent.Kind.FAILED, call, failure);
-        }
+        call.host.recorder().ended(call, failure);
         @Nullable ExecutionObserver observer = call.observer();
         if (observer != null) {
             observer.ended(failure);

@@ -6,6 +6,7 @@ import dev.hypha.Taint;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.placement.Placer;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// that their tolerations allow.
 final class Evictions {
     private final NodeId node;
-    private final Executions executions;
+    private final Supplier<List<Execution>> calls;
     private volatile List<Taint> taints = List.of();
 
-    Evictions(NodeId node, Executions executions) {
+    Evictions(NodeId node, Supplier<List<Execution>> calls) {
         this.node = node;
-        this.executions = executions;
+        this.calls = calls;
     }
 
     /// Checks every call again after the taints of the node have changed. A call that is just being admitted is
@@ -27,7 +28,7 @@ final class Evictions {
         taints = all.stream()
                 .filter(each -> each.effect() == Taint.Effect.NO_EXECUTE)
                 .toList();
-        List<Execution> here = executions.all();
+        List<Execution> here = calls.get();
         // waiting calls come first, so that they do not get the slots of evicted ones
         here.stream().filter(each -> !each.isStarted()).forEach(this::look);
         here.forEach(this::look);
@@ -59,7 +60,7 @@ final class Evictions {
         } else {
             String reason = "node " + node + " has the taint " + names(now)
                     + ", which the call tolerates for a time that is over";
-            execution.family().evictAfter(nanos, execution.node.timers(), () -> evict(execution, reason));
+            execution.family().evictAfter(nanos, execution.host.node().timers(), () -> evict(execution, reason));
             if (execution.hasEnded()) {
                 execution.family().evictNever();
             }

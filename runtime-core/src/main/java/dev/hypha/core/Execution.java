@@ -71,12 +71,12 @@ abstract class Execution
     private static final ThreadFactory THREADS =
             Thread.ofVirtual().inheritInheritableThreadLocals(false).factory();
 
-    final NodeParts node;
+    final ExecutionHost host;
 
     /// The code that the call runs in.
     final Unit unit;
 
-    private final CalleeState state = new CalleeState(this instanceof RemoteExecution);
+    private final CalleeState state;
     private volatile @Nullable Family family;
 
     /// When the call arrived on this node, by the node's [CoarseClock].
@@ -113,10 +113,12 @@ abstract class Execution
     boolean wasCrowded;
     boolean hasEndedOwnWork;
 
-    Execution(NodeParts node, Unit unit) {
-        this.node = node;
+    /// @param hasFrame whether the call holds the arguments and the credit of a frame
+    Execution(ExecutionHost host, Unit unit, boolean hasFrame) {
+        this.host = host;
+        this.state = new CalleeState(hasFrame);
         this.unit = unit;
-        this.arrivedMillis = node.clock().millis();
+        this.arrivedMillis = host.node().clock().millis();
     }
 
     /// The execution whose function runs on this thread, or null.
@@ -172,8 +174,26 @@ abstract class Execution
     /// The last progress that the function reported.
     abstract Progress progress();
 
-    /// The details that operators see.
-    abstract TaskDetails details();
+    /// Whether the call goes on without the task that has spawned it.
+    abstract boolean detached();
+
+    /// The task that has spawned it, which only the caller's node knows.
+    Optional<TaskId> parentId() {
+        return Optional.empty();
+    }
+
+    /// Whether the call has made a checkpoint.
+    abstract boolean hasCheckpoint();
+
+    /// Whether this node has spawned the call.
+    boolean isLocal() {
+        return false;
+    }
+
+    /// Whether the connection to the caller has ended.
+    boolean hasLostCaller() {
+        return false;
+    }
 
     /// The idempotency key; empty for none.
     abstract String key();
@@ -191,8 +211,14 @@ abstract class Execution
     /// Returns why the call may not start any more after it has waited, or null. A draining node still starts its own.
     @Nullable
     Failure refusalToStart() {
-        return node.fencing().refusal(function(), true);
+        return host.node().status().fenceRefusal(function(), true);
     }
+
+    /// Tells a caller on this node that the call waits. Other callers learn it from their [StartConsent].
+    void reportQueued(boolean isFull) {}
+
+    /// Tells a caller on this node that the call has left the queue to start.
+    void reportDequeued() {}
 
     /// Records the start at the caller, or else gives the call a reason to stop.
     void confirmStart() {}
@@ -227,7 +253,7 @@ abstract class Execution
     final void arrived(BoundFunctions.Entry function, @Nullable TraceContext caller) {
         ungated = !function.needsSlot();
         profile = function.profile();
-        @Nullable Listeners listeners = node.events().listeners();
+        @Nullable Listeners listeners = host.node().events().listeners();
         if (listeners != null) {
             observer = listeners.arrived(function(), this, caller);
         }
@@ -264,12 +290,12 @@ abstract class Execution
             return false;
         }
         thread = runner;
-        queuedMillis = node.clock().millis() - arrivedMillis;
+        queuedMillis = host.node().clock().millis() - arrivedMillis;
         confirmStart();
         if (!state.start()) {
             return false;
         }
-        node.taskEvents().tell(TaskEvent.Kind.STARTED, this, null);
+        host.recorder().started(this);
         return true;
     }
 
@@ -303,21 +329,21 @@ abstract class Execution
             throw new IllegalStateException(function().name()
                     + " is declared nonBlocking and must not wait for other calls; drop nonBlocking = true");
         }
-        node.executions().admission().lendSlot(this);
+        host.admission().lendSlot(this);
     }
 
     @Override
     public final void unblocked() {
-        node.executions().admission().takeSlotBack(this);
+        host.admission().takeSlotBack(this);
     }
 
     @Override
     public final void usesFutures() {
-        node.futureWaits().watch(this);
+        host.futureWaits().watch(this);
     }
 
     final void resourcesChanged(boolean held) {
-        node.taskEvents().tell(held ? TaskEvent.Kind.RESOURCES_TAKEN : TaskEvent.Kind.RESOURCES_RELEASED, this, null);
+        host.recorder().resourcesChanged(this, held);
     }
 
     // ---- reading
@@ -416,12 +442,6 @@ abstract class Execution
         return family;
     }
 
-    /// The unfinished calls that this one has spawned.
-    final TaskDetails.Kin kin() {
-        @Nullable Family members = family;
-        return members == null ? TaskDetails.Kin.NONE : members.children().kin();
-    }
-
     /// The thread that runs the function. The call must have started.
     final @Nullable Thread thread() {
         return thread;
@@ -437,12 +457,12 @@ abstract class Execution
 
     /// Whether operators' lists show the call. They do not show their own requests.
     final boolean isListed() {
-        return node.functions().isListed(function().name());
+        return host.node().functions().isListed(function().name());
     }
 
     /// How long the call has been on this node.
     final long ageMillis() {
-        return CoarseClock.between(arrivedMillis, node.clock().millis());
+        return CoarseClock.between(arrivedMillis, host.node().clock().millis());
     }
 
     @Override
@@ -459,7 +479,7 @@ abstract class Execution
 
     @Override
     public final NodeId node() {
-        return node.id();
+        return host.node().id();
     }
 
     @Override
@@ -474,7 +494,7 @@ abstract class Execution
 
     @Override
     public final DistributedRuntime runtime() {
-        return node.runtime();
+        return host.node().runtime();
     }
 
     @Override
@@ -539,7 +559,7 @@ abstract class Execution
 
     @Override
     public final Process start(ProcessBuilder program) throws IOException {
-        return node.programs().start(this, program);
+        return host.programs().start(this, program);
     }
 
     @Override
@@ -549,12 +569,12 @@ abstract class Execution
 
     @Override
     public final ChannelReceiver receive(String name) {
-        return node.channels().receive(name, this);
+        return host.channels().receive(name, this);
     }
 
     @Override
     public final ChannelSender send(ChannelAddress address) {
-        return node.channels().send(address, this);
+        return host.channels().send(address, this);
     }
 
     @Override

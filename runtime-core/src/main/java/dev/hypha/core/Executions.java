@@ -7,8 +7,6 @@ import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
 import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.core.internal.scheduling.CallQueue;
-import dev.hypha.core.internal.scheduling.Obstacle;
-import dev.hypha.core.internal.scheduling.Slots;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Hello;
@@ -33,6 +31,9 @@ final class Executions {
     private static final int ORIGINS_MAX = 1_024;
 
     private final NodeId node;
+    private final Listener listener;
+    private final ExecutionHost host;
+    private final Evictions evictions;
     private final Admission admission;
     private final NodeQueue queue;
     private final Processors processors;
@@ -51,9 +52,25 @@ final class Executions {
         }
     };
 
-    Executions(NodeParts parts, Map<String, Long> resources, NodeOptions options) {
-        this.node = parts.id();
-        this.processors = new Processors(parts, resources);
+    /// Learns what other callers learn from frames: the side of this node that places calls.
+    interface Listener {
+        /// The node is stuck, or has recovered.
+        void stuckChanged();
+
+        /// A processor is idle, so a call that waits elsewhere may come here.
+        void processorIdle();
+    }
+
+    Executions(
+            NodeBase base,
+            Map<String, Long> resources,
+            ExecutionHost.Recorder recorder,
+            Channels channels,
+            Listener listener) {
+        NodeOptions options = base.options();
+        this.listener = listener;
+        this.node = base.id();
+        this.processors = new Processors(base, this, resources);
         this.local = new LocalExecutions(options.concurrency());
         this.queue = new NodeQueue(
                 new CallQueue.Capacity(
@@ -61,10 +78,30 @@ final class Executions {
                         options.queueLength(),
                         processors.count(),
                         NodeAmounts.addedTo(resources)),
-                new QueueEffects(parts),
+                new QueueEffects(node, this, listener),
                 processors.readings,
                 processors::afterChange);
-        this.admission = new Admission(queue, keyedOutcomes, local);
+        this.evictions = new Evictions(node, this::all);
+        this.admission = new Admission(queue, keyedOutcomes, local, evictions);
+        this.host = new ExecutionHost(
+                base,
+                admission,
+                queue,
+                processors,
+                recorder,
+                keyedOutcomes,
+                new Programs(),
+                new FunctionPools(),
+                new FutureWaits(queue::waiting),
+                channels);
+    }
+
+    ExecutionHost host() {
+        return host;
+    }
+
+    Evictions evictions() {
+        return evictions;
     }
 
     NodeQueue queue() {
@@ -89,16 +126,6 @@ final class Executions {
 
     Admission admission() {
         return admission;
-    }
-
-    /// The state of the slots, for operators.
-    NodeLoad.Slots slots() {
-        Slots slots = queue.slots();
-        return new NodeLoad.Slots(
-                slots.limit(),
-                slots.taken(),
-                Math.max(0, queue.waiting() - queue.waitingFor(Obstacle.RESOURCES)),
-                slots.admitted());
     }
 
     // ---- tables of callers and calls
@@ -135,7 +162,7 @@ final class Executions {
     }
 
     /// Removes a call of this node that has ended.
-    void ended(LocalExecution execution) {
+    void ended(Execution execution) {
         local.remove(execution);
     }
 
@@ -144,7 +171,7 @@ final class Executions {
         List<Execution> all = new ArrayList<>(local.all());
         Stream.of(queue.read(CallQueue::waitingCalls), keyedOutcomes.waiting())
                 .flatMap(List::stream)
-                .filter(LocalExecution.class::isInstance)
+                .filter(Execution::isLocal)
                 .forEach(all::add);
         for (CalleeSession session : sessions) {
             all.addAll(session.executions());
@@ -197,6 +224,7 @@ final class Executions {
     }
 
     void tellStuck() {
+        listener.stuckChanged();
         sessions.forEach(CalleeSession::tellStuck);
     }
 

@@ -15,12 +15,11 @@ import dev.hypha.transport.Features;
 /// An attempt of a spawned call that has ended without a result, and what follows it: the same attempt on another
 /// node, the next attempt, or the end of the call. [RetryDecision] contains the rules.
 ///
-/// @param node the node that has spawned the call
 /// @param call the call, of which no attempt is under way
 /// @param failure how the attempt ended
 /// @param source the [CallerLink] or [LocalExecution] that was the target of the attempt
 /// @param state the [CallerState] in which the attempt was
-record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Object source, long state) {
+record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long state) {
     /// Ends an attempt that is taken back before it has left this node. It is recognized by its identity.
     static final Failure TAKEN_BACK = new Failure.NotStarted("it waited, and another node has room");
 
@@ -28,7 +27,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
     ///
     /// @return whether the call waited
     static boolean takeBack(LocalExecution waiting) {
-        return waiting.node.executions().admission().giveBack(waiting, TAKEN_BACK);
+        return waiting.spawned().dispatcher.executions().admission().giveBack(waiting, TAKEN_BACK);
     }
 
     /// What the rules need to know of a call.
@@ -98,7 +97,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
             case AGAIN -> {
                 call.extras().ran(failure);
                 call.placeAgain();
-                node.dispatcher().retry(call, failure);
+                call.dispatcher.retry(call, failure);
             }
             case POISONED ->
                 call.fail(new Failure.Poisoned(call.known().history().lostNodes()));
@@ -145,7 +144,8 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                         && !failure.code().equals(UnitOffers.MISSING)
                         && !failure.code().equals(NodeUnits.NO_FUNCTION));
         if (isBroken) {
-            node.health().failed(call, where(), failure);
+            Routing routing = call.dispatcher.routing();
+            routing.health().failed(call, where(), failure, routing.destinations());
         }
         // The node of a key must learn of a success, and may have one after a lost connection. So such a call leaves it
         // only when it has thrown there twice. All callers then take the same way, and still share each run.
@@ -170,7 +170,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
     }
 
     private NodeId where() {
-        return source instanceof CallerLink link ? link.peerId() : node.id();
+        return source instanceof CallerLink link ? link.peerId() : call.node().id();
     }
 
     /// Whether the attempt has ended because this node took it back.
@@ -200,7 +200,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
     private void goElsewhere(Failure why) {
         call.observer.refused(why);
         call.placeAgain();
-        node.dispatcher().placeAfter(call, WaitReason.READY);
+        call.dispatcher.placeAfter(call, WaitReason.READY);
     }
 
     /// Starts the next attempt from the checkpoint of the draining node. It does not count towards the caller's
@@ -209,6 +209,6 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
         call.extras().moved(failure);
         call.observer.migrated(failure);
         call.placeAgain();
-        node.dispatcher().placeAfter(call, WaitReason.READY);
+        call.dispatcher.placeAfter(call, WaitReason.READY);
     }
 }

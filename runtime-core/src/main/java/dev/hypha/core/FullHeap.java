@@ -1,7 +1,6 @@
 package dev.hypha.core;
 
-import dev.hypha.CallFailedException;
-import dev.hypha.ThrowableData;
+import dev.hypha.NodeId;
 import dev.hypha.core.internal.scheduling.FunctionLimits;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.spi.internal.NodeLog;
@@ -22,20 +21,13 @@ final class FullHeap {
     /// The limit halves each time, so a call that fails so often is too large by itself.
     private static final int RUNS_AGAIN_MAX = 8;
 
-    private final NodeParts node;
+    private final NodeId node;
+    private final Executions executions;
     private long silentUntilNanos = System.nanoTime();
 
-    FullHeap(NodeParts node) {
+    FullHeap(NodeId node, Executions executions) {
         this.node = node;
-    }
-
-    /// The failure of a nested call is about the heap of its own node, which has dealt with it.
-    static boolean isCauseOf(ThrowableData thrown) {
-        return (thrown.isA("java.lang.OutOfMemoryError")
-                        && (thrown.headline().contains("Java heap space")
-                                || thrown.headline().contains("GC overhead")))
-                || (!thrown.isA(CallFailedException.class.getName())
-                        && thrown.cause().filter(FullHeap::isCauseOf).isPresent());
+        this.executions = executions;
     }
 
     void halve(Execution failed, FunctionLimits<Execution> all, long now) {
@@ -43,7 +35,7 @@ final class FullHeap {
             return; // the limits are already halved for the calls that ran with this one
         }
         List<Execution> running = new ArrayList<>();
-        node.executions().forEachAdmitted(each -> {
+        executions.forEachAdmitted(each -> {
             if ((each.isInFunction() || each.equals(failed))
                     && !each.isBlocked()
                     && !each.profile().isBackground()) {
@@ -72,7 +64,7 @@ final class FullHeap {
             LOG.warn(
                     "HYP-RUN-015 the heap of node {} was full while {} calls ran; for now it runs at most these at once:"
                             + " {}. Declare the memory that a call needs, or give the node more",
-                    node.id(),
+                    node,
                     running.size(),
                     limits);
         }

@@ -30,7 +30,7 @@ public record FunctionWaits(List<String> awaited, Duration longestOwnRun) {
                 .filter(FunctionWaits::waitsForCalls)
                 .max(Comparator.comparingLong(Execution::runMillis))
                 .map(oldest -> new FunctionWaits(
-                        oldest.kin().children().stream()
+                        TaskDetails.Kin.of(oldest).children().stream()
                                 .map(TaskDetails.Child::function)
                                 .distinct()
                                 .sorted()

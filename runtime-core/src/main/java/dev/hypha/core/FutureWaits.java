@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Lends out the slots of calls that wait for their children through futures that are not Hypha's, such as
@@ -13,13 +14,13 @@ final class FutureWaits {
     /// What a thread parks on in `CompletableFuture.get` and `join`.
     private static final String BLOCKER = "java.util.concurrent.CompletableFuture$Signaller";
 
-    private final NodeParts node;
+    private final IntSupplier queuedCalls;
     private final Set<Execution> watched = ConcurrentHashMap.newKeySet();
     /// Used only by the thread of the timers.
     private final Set<Execution> lent = new HashSet<>();
 
-    FutureWaits(NodeParts node) {
-        this.node = node;
+    FutureWaits(IntSupplier queuedCalls) {
+        this.queuedCalls = queuedCalls;
     }
 
     void watch(Execution execution) {
@@ -30,7 +31,7 @@ final class FutureWaits {
 
     /// Called every tick.
     void look() {
-        boolean isNeeded = node.executions().queue().waiting() > 0;
+        boolean isNeeded = queuedCalls.getAsInt() > 0;
         watched.removeIf(each -> {
             if (lent.contains(each)) {
                 if (each.hasEnded() || !waitsForChildren(each)) {

@@ -13,17 +13,17 @@ final class Holdings {
     private Holdings() {}
 
     /// Returns the amounts that are not 0, by name.
-    static Map<String, Long> of(NodeParts node) {
+    static Map<String, Long> of(Dispatcher dispatcher, Peers peers, Executions executions) {
         Holdings all = new Holdings();
-        all.ofCaller(node);
-        all.ofCallee(node.executions());
+        all.ofCaller(dispatcher, peers);
+        all.ofCallee(executions);
         return all.held;
     }
 
-    private void ofCaller(NodeParts node) {
-        add("open calls", node.dispatcher().open().count());
-        add("pending calls", node.dispatcher().pending().all().size());
-        node.peers().links().forEach(link -> {
+    private void ofCaller(Dispatcher dispatcher, Peers peers) {
+        add("open calls", dispatcher.open().count());
+        add("pending calls", dispatcher.pending().all().size());
+        peers.links().forEach(link -> {
             add("links with entries", link.outgoing().isEmpty() ? 0 : 1);
             add("load of links", link.outgoing().outstanding());
             ofConnection(link.connection());

@@ -17,8 +17,8 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
 
     private final StoredRun run;
 
-    HostedCall(Call<R> call, NodeParts node, long sequence, StoredRun run) {
-        super(call, node, sequence, null, false);
+    HostedCall(Call<R> call, Dispatcher dispatcher, long sequence, StoredRun run) {
+        super(call, dispatcher, sequence, null, false);
 
         this.run = run;
         List<Identity> callers = run.callers();
@@ -29,21 +29,22 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
             extras().history().resumeAt(run.attempt());
         }
         run.checkpoint()
-                .ifPresent(bytes -> extras().checkpointed(Checkpoint.read(new WireReader(node.values(), bytes))));
+                .ifPresent(bytes -> extras().checkpointed(Checkpoint.read(new WireReader(node().values(), bytes))));
     }
 
     @Override
     void dispatch() {
-        if (node.dispatcher().attempts().runHere(this) != null) {
-            fail(new Failure.NotStarted("node " + node.id() + " has unloaded the unit"));
+        if (dispatcher.attempts().runHere(this) != null) {
+            fail(new Failure.NotStarted("node " + node().id() + " has unloaded the unit"));
         }
     }
 
     /// Ends the call if it waits. If the process died meanwhile, nobody could prove that it had not started.
     void returnToStore(LocalExecution here) {
-        boolean unusedWaited = node.executions()
+        boolean unusedWaited = dispatcher
+                .executions()
                 .admission()
-                .giveBack(here, new Failure.NotStarted("node " + node.id() + " has no room"));
+                .giveBack(here, new Failure.NotStarted("node " + node().id() + " has no room"));
     }
 
     @Override
@@ -103,7 +104,7 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         try {
             run.ended(outcomeNow());
         } finally {
-            node.dispatcher().open().end();
+            dispatcher.open().end();
         }
     }
 

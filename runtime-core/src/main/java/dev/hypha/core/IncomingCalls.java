@@ -30,10 +30,11 @@ final class IncomingCalls {
     private static final int EARLY_CANCELS_MAX = 64 * 1024;
 
     private final CalleeSession session;
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Executions executions;
     private final Connection connection;
     private final CallersTable callers;
-    private final IdRing<RemoteExecution> executions;
+    private final IdRing<RemoteExecution> calls;
     private final ReplayWindow window;
     /// The options of a SPAWN frame without flags, which most calls use.
     private final SpawnOptions plain;
@@ -45,23 +46,24 @@ final class IncomingCalls {
     private final CallNumbers numbers = new CallNumbers();
     private final ReadBatch batch;
 
-    /// @param executions receives the calls that are accepted
-    IncomingCalls(CalleeSession session, CallersTable callers, IdRing<RemoteExecution> executions) {
+    /// @param calls receives the calls that are accepted
+    IncomingCalls(NodeBase node, CalleeSession session, CallersTable callers, IdRing<RemoteExecution> calls) {
         this.session = session;
-        this.node = session.node();
+        this.node = node;
+        this.executions = session.owner();
         this.connection = session.connection();
         this.callers = callers;
-        this.executions = executions;
-        this.window = node.executions().replayWindow(connection.peer().hello());
+        this.calls = calls;
+        this.window = executions.replayWindow(connection.peer().hello());
         this.plain = SpawnOptions.plain(callers.direct());
-        this.batch = new ReadBatch(node.executions().admission());
+        this.batch = new ReadBatch(executions.admission());
     }
 
     /// Reserves the memory of a large call.
     ///
     /// @return false if there is too little
     boolean reserve(long id, long size) {
-        CallMemory.@Nullable Share share = node.executions().memory().reserve(size);
+        CallMemory.@Nullable Share share = executions.memory().reserve(size);
         if (share != null) {
             arriving.put(id, share);
         }
@@ -78,7 +80,7 @@ final class IncomingCalls {
         }
         Failure why = node.full();
         node.events().callRefused("", why);
-        boolean fitsLater = unused == null && node.executions().memory().fitsAlone(size);
+        boolean fitsLater = unused == null && executions.memory().fitsAlone(size);
         connection.send(new OutcomeFrame.Refusal(id, why, fitsLater));
         connection.consumed(size);
     }
@@ -172,12 +174,12 @@ final class IncomingCalls {
         long id = execution.callId();
         execution.share = takeShare(id);
         execution.arrived(function, options.trace());
-        executions.put(id, execution);
+        calls.put(id, execution);
         if (!earlyCancels.isEmpty() && earlyCancels.remove(id)) {
             Endings.fail(execution, new Failure.Cancelled(false, false));
             return;
         }
-        if (node.departure().isDraining()
+        if (node.status().isDraining()
                 && !function.isOperation()) { // since the check above: see [CalleeSession#settled]
             Endings.fail(execution, node.draining());
             return;
@@ -185,10 +187,10 @@ final class IncomingCalls {
         execution.startDeadline();
         boolean mayRunInline = isSmall
                 && function.runsInline()
-                && !node.executions().queue().holdsOthers()
-                && node.evictions().allow(options.demands());
+                && !executions.queue().holdsOthers()
+                && executions.evictions().allow(options.demands());
         execution.ungated |= mayRunInline; // it would need no slot on the event loop either
-        Admission admission = node.executions().admission();
+        Admission admission = executions.admission();
         if (function.isOperation() && !mayRunInline) {
             admission.admitOperation(execution);
             return;
@@ -245,7 +247,7 @@ final class IncomingCalls {
 
     /// Whether the earlier copy of a task has not started. It may have ended by itself during the search.
     private boolean replacesCopy(long sequence) {
-        return node.executions().replaceWaiting(session, sequence) || window.firstTime(sequence);
+        return executions.replaceWaiting(session, sequence) || window.firstTime(sequence);
     }
 
     private void refuse(IncomingFrame frame, Failure failure, boolean fitsLater) {
@@ -266,7 +268,7 @@ final class IncomingCalls {
             earlyCancels.add(id);
             return;
         }
-        @Nullable RemoteExecution execution = executions.get(id);
+        @Nullable RemoteExecution execution = calls.get(id);
         if (execution == null) {
             return;
         }

@@ -13,12 +13,12 @@ import dev.hypha.transport.IncomingFrame.RetainedBody;
 /// Decodes the results that arrive on one connection, and completes their calls. Used by the event loop, which leaves
 /// a result to another thread unless [InlineValues] allows it.
 final class IncomingResults {
-    private final NodeParts node;
+    private final NodeHealth health;
     private final NodeId callee;
     private final SharedThreads smallOnes = new SharedThreads();
 
-    IncomingResults(NodeParts node, NodeId callee) {
-        this.node = node;
+    IncomingResults(NodeHealth health, NodeId callee) {
+        this.health = health;
         this.callee = callee;
     }
 
@@ -60,7 +60,7 @@ final class IncomingResults {
             call.fail(OutcomeFrame.unreadableResult(function, e));
             return;
         }
-        node.health().succeeded(call, callee);
+        health.succeeded(call, callee);
         call.succeed(result);
     }
 }

@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Reading the data of all calls takes time, so these methods are not for event loops.
 public final class Inspection {
-    private final NodeParts node;
+    private final NodeParts parts;
 
-    Inspection(NodeParts node) {
-        this.node = node;
+    Inspection(NodeParts parts) {
+        this.parts = parts;
     }
 
     // ---- all tasks
@@ -51,7 +51,7 @@ public final class Inspection {
         PriorityQueue<Found> oldest = new PriorityQueue<>(
                 Comparator.comparingLong(Found::ageMillis).thenComparingLong(found -> -found.sequence()));
         int total = 0;
-        for (Execution each : node.executions().all()) {
+        for (Execution each : parts.executions().all()) {
             if (search.matches(each)) {
                 total++;
                 add(
@@ -60,8 +60,8 @@ public final class Inspection {
                         search.query().limit());
             }
         }
-        for (SpawnedCall<?> each : node.dispatcher().pending().all()) {
-            if (!each.isDone() && search.matchesPlacing(each, node.functions())) {
+        for (SpawnedCall<?> each : parts.dispatcher().pending().all()) {
+            if (!each.isDone() && search.matchesPlacing(each, parts.base().functions())) {
                 total++;
                 add(
                         oldest,
@@ -71,7 +71,7 @@ public final class Inspection {
         }
         List<NamedTask> tasks = new ArrayList<>();
         while (!oldest.isEmpty()) {
-            tasks.add(oldest.remove().named(node));
+            tasks.add(oldest.remove().named());
         }
         return new NamedTasks(tasks.reversed(), total);
     }
@@ -81,14 +81,14 @@ public final class Inspection {
     /// @param receiver is called on this thread, in no particular order
     public void forEachTask(Consumer<NamedTask> receiver) {
         TaskSearch all = new TaskSearch(TaskQuery.ALL, "");
-        for (Execution each : node.executions().all()) {
+        for (Execution each : parts.executions().all()) {
             if (all.matches(each)) {
-                receiver.accept(new Found(each, null, 0).named(node));
+                receiver.accept(new Found(each, null, 0).named());
             }
         }
-        for (SpawnedCall<?> each : node.dispatcher().pending().all()) {
-            if (!each.isDone() && all.matchesPlacing(each, node.functions())) {
-                receiver.accept(new Found(null, each, 0).named(node));
+        for (SpawnedCall<?> each : parts.dispatcher().pending().all()) {
+            if (!each.isDone() && all.matchesPlacing(each, parts.base().functions())) {
+                receiver.accept(new Found(null, each, 0).named());
             }
         }
     }
@@ -111,13 +111,14 @@ public final class Inspection {
                     : Objects.requireNonNull(placing).sequence();
         }
 
-        NamedTask named(NodeParts node) {
+        NamedTask named() {
             if (execution != null) {
                 return new NamedTask(TaskInfo.of(execution), execution.name());
             }
             SpawnedCall<?> spawned = Objects.requireNonNull(placing);
             return new NamedTask(
-                    TaskInfo.placing(spawned, node.id()), spawned.call().name());
+                    TaskInfo.placing(spawned, spawned.node().id()),
+                    spawned.call().name());
         }
     }
 
@@ -126,8 +127,9 @@ public final class Inspection {
     /// @return the functions, in no particular order
     public List<FunctionInfo> functions() {
         Map<Long, FunctionLoad> loads = loads(FunctionDescriptor::id); // a name may have several signatures
-        return node.functions().all().stream()
-                .filter(entry -> node.functions().isListed(entry.descriptor().name()))
+        return parts.base().functions().all().stream()
+                .filter(entry ->
+                        parts.base().functions().isListed(entry.descriptor().name()))
                 .map(entry -> FunctionInfo.of(
                         entry, loads.getOrDefault(entry.descriptor().id(), FunctionLoad.NONE)))
                 .toList();
@@ -137,12 +139,13 @@ public final class Inspection {
     ///
     /// @return its slots, process and functions
     public NodeLoad load() {
-        return new NodeLoad(node.executions().slots(), NodeLoad.Machine.now(), loads(FunctionDescriptor::name));
+        return new NodeLoad(
+                NodeLoad.slotsOf(parts.executions().queue()), NodeLoad.Machine.now(), loads(FunctionDescriptor::name));
     }
 
     private <K> Map<K, FunctionLoad> loads(Function<FunctionDescriptor<?, ?>, K> key) {
         Map<K, FunctionLoad> loads = new HashMap<>();
-        for (Execution each : node.executions().all()) {
+        for (Execution each : parts.executions().all()) {
             if (each.isListed()) {
                 loads.merge(key.apply(each.function()), FunctionLoad.of(TaskInfo.stateOf(each)), FunctionLoad::plus);
             }
@@ -155,10 +158,10 @@ public final class Inspection {
     /// @return its slots, process and functions
     public NodeActivity activity() {
         Map<String, FunctionActivity> functions = new HashMap<>();
-        for (Execution each : node.executions().all()) {
+        for (Execution each : parts.executions().all()) {
             functions.merge(each.function().name(), FunctionActivity.of(each), FunctionActivity::plus);
         }
-        for (SpawnedCall<?> each : node.dispatcher().pending().all()) {
+        for (SpawnedCall<?> each : parts.dispatcher().pending().all()) {
             if (!each.isDone()) {
                 functions.merge(
                         each.call().function().name(),
@@ -166,15 +169,16 @@ public final class Inspection {
                         FunctionActivity::plus);
             }
         }
-        node.history()
+        parts.records()
+                .history()
                 .functions()
                 .forEach((name, ended) -> functions.merge(name, FunctionActivity.of(ended), FunctionActivity::plus));
-        functions.keySet().removeIf(name -> !node.functions().isListed(name));
+        functions.keySet().removeIf(name -> !parts.base().functions().isListed(name));
         return new NodeActivity(
-                node.executions().slots(),
+                NodeLoad.slotsOf(parts.executions().queue()),
                 NodeLoad.Machine.now(),
-                node.certificateExpiry(),
-                node.history().count(),
+                parts.base().certificateExpiry(),
+                parts.records().history().count(),
                 functions);
     }
 
@@ -183,16 +187,16 @@ public final class Inspection {
     /// @return its slots, process and functions
     public NodeTotals totals() {
         return new NodeTotals(
-                node.executions().slots(),
+                NodeLoad.slotsOf(parts.executions().queue()),
                 NodeTotals.Usage.now(),
-                node.history().attempts());
+                parts.records().history().attempts());
     }
 
     /// Which callers avoid this node, because calls fail here that succeed elsewhere.
     ///
     /// @return by function, then by caller
     public List<Avoidance> avoidances() {
-        return Stream.concat(node.executions().avoidances(), node.health().ofThisNode().stream())
+        return Stream.concat(parts.executions().avoidances(), parts.routing().health().ofThisNode().stream())
                 .sorted(Comparator.comparing(Avoidance::function).thenComparing(Avoidance::caller))
                 .toList();
     }
@@ -202,7 +206,7 @@ public final class Inspection {
     /// @return the functions with a task that waits for calls, by name
     public Map<String, FunctionWaits> waits() {
         Map<String, FunctionWaits> waits = new HashMap<>();
-        node.executions().all().stream()
+        parts.executions().all().stream()
                 .filter(Execution::isStarted)
                 .collect(Collectors.groupingBy(each -> each.function().name()))
                 .forEach((name, started) -> FunctionWaits.of(started).ifPresent(it -> waits.put(name, it)));
@@ -215,14 +219,14 @@ public final class Inspection {
     ///
     /// @return the numbers of each function
     public ProcessorLoad processors() {
-        return ProcessorLoad.of(node, _ -> true);
+        return ProcessorLoad.of(parts.executions(), parts.unsent(), _ -> true);
     }
 
     /// The limits of functions for which calls wait here.
     ///
     /// @return ordered by function
     public List<FunctionLimit> limits() {
-        return FunctionLimit.of(node.executions().queue());
+        return FunctionLimit.of(parts.executions().queue());
     }
 
     /// Whether abandoned calls hold all processors, or a full heap has left a class unusable. Unlike [#processors],
@@ -230,7 +234,7 @@ public final class Inspection {
     ///
     /// @return true while the node is not ready for that reason
     public boolean isStuck() {
-        return node.executions().processors().isStuck();
+        return parts.executions().processors().isStuck();
     }
 
     /// Whether some tasks compute, wait by themselves, or wait for a processor.
@@ -240,9 +244,9 @@ public final class Inspection {
     public Map<TaskId, ProcessorUse> processorUses(Collection<TaskId> ids) {
         Set<TaskId> wanted = Set.copyOf(ids);
         Map<TaskId, ProcessorUse> uses = new HashMap<>();
-        for (Execution each : node.executions().all()) {
+        for (Execution each : parts.executions().all()) {
             if (wanted.contains(each.id())) {
-                ProcessorUse.of(each).ifPresent(use -> uses.put(each.id(), use));
+                ProcessorUse.of(each, parts.executions().queue()).ifPresent(use -> uses.put(each.id(), use));
             }
         }
         return uses;
@@ -254,10 +258,10 @@ public final class Inspection {
     /// @return those that wait here for calls which they have spawned, or have spawned some and ended
     public List<TaskId> parents(Collection<TaskId> ids) {
         Set<TaskId> wanted = Set.copyOf(ids);
-        Stream<TaskId> waiting = node.executions().all().stream()
+        Stream<TaskId> waiting = parts.executions().all().stream()
                 .filter(each -> each.isBlocked() && !each.family().children().isEmpty())
                 .map(Execution::id);
-        return Stream.concat(waiting, node.history().parents())
+        return Stream.concat(waiting, parts.records().history().parents())
                 .filter(wanted::contains)
                 .toList();
     }
@@ -267,14 +271,20 @@ public final class Inspection {
     /// @param query selects the calls
     /// @return those that run, and the ended ones that the node remembers
     public NodeTimeline timeline(TimelineQuery query) {
-        return new TimelineSearch(node, query).find();
+        return new TimelineSearch(
+                        parts.executions(),
+                        parts.unsent(),
+                        parts.records().history(),
+                        parts.base().clock(),
+                        query)
+                .find();
     }
 
     // ---- ended tasks
 
     /// Makes the node remember a bounded number of ended tasks from now on. All nodes of clusters do this.
     public void rememberEnded() {
-        node.keepHistory();
+        parts.records().keepHistory();
     }
 
     /// The ended tasks that the node remembers.
@@ -282,7 +292,7 @@ public final class Inspection {
     /// @param query selects the tasks
     /// @return the latest of them
     public EndedTasks ended(EndedQuery query) {
-        return node.history().find(query);
+        return parts.records().history().find(query);
     }
 
     /// The ended attempts of a task, and its last log lines.
@@ -291,14 +301,14 @@ public final class Inspection {
     /// @return empty if the task is neither here nor remembered
     public Optional<TaskPast> past(TaskId id) {
         Optional<Execution> current = find(id); // first, so that a task that ends meanwhile is not missed
-        TaskPast ended = node.history().of(id);
+        TaskPast ended = parts.records().history().of(id);
         if (current.isEmpty() && ended.attempts().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(current.filter(
                         it -> ended.attempts().stream().noneMatch(each -> each.attempt() == it.attempt()))
                 .map(TaskLog::of)
-                .map(log -> ended.followedBy(log.past()))
+                .map(log -> ended.followedBy(TaskPast.of(log)))
                 .orElse(ended));
     }
 
@@ -312,7 +322,7 @@ public final class Inspection {
     /// @param from the number after the last event that has arrived
     /// @return the events
     public TaskEventPage taskEvents(long subscription, TaskEventFilter filter, long feed, long from) {
-        return node.taskEvents().page(subscription, filter, feed, from);
+        return parts.records().feeds().page(subscription, filter, feed, from);
     }
 
     /// Ends a subscription.
@@ -320,31 +330,31 @@ public final class Inspection {
     /// @param subscription its number
     /// @return whether the node had it
     public boolean endTaskEvents(long subscription) {
-        return node.taskEvents().end(subscription);
+        return parts.records().feeds().end(subscription);
     }
 
     // ---- one task
 
     private Optional<Execution> find(TaskId id) {
-        return node.executions().all().stream()
+        return parts.executions().all().stream()
                 .filter(each -> each.id().equals(id))
                 .findFirst();
     }
 
     /// Finds an unfinished call that this node has spawned, on whichever node it is.
     private Optional<SpawnedCall<?>> findSpawned(TaskId id) {
-        return id.origin() != node.hello().incarnation()
+        return id.origin() != parts.base().hello().incarnation()
                 ? Optional.empty()
                 : spawned().filter(each -> each.sequence() == id.sequence()).findFirst();
     }
 
     private Stream<SpawnedCall<?>> spawned() {
-        Stream<SpawnedCall<?>> here = node.executions().all().stream()
+        Stream<SpawnedCall<?>> here = parts.executions().all().stream()
                 .filter(LocalExecution.class::isInstance)
                 .map(each -> ((LocalExecution) each).spawned());
         return Stream.concat(
-                        Stream.concat(here, node.dispatcher().pending().all().stream()),
-                        node.peers().spawned())
+                        Stream.concat(here, parts.dispatcher().pending().all().stream()),
+                        parts.peers().spawned())
                 .filter(each -> !each.isDone());
     }
 
@@ -355,7 +365,7 @@ public final class Inspection {
     public Map<TaskId, String> names(Collection<TaskId> ids) {
         Set<TaskId> wanted = Set.copyOf(ids);
         Map<TaskId, String> names = new HashMap<>();
-        node.executions()
+        parts.executions()
                 .all()
                 .forEach(each -> each.name()
                         .filter(_ -> wanted.contains(each.id()))
@@ -373,7 +383,7 @@ public final class Inspection {
     /// @param id the task
     /// @return an empty report if the task is not known
     public TaskReport describe(TaskId id) {
-        return new TaskReport(find(id).map(Execution::details), findSpawned(id).map(SpawnDetails::of));
+        return new TaskReport(find(id).map(TaskDetails::of), findSpawned(id).map(SpawnDetails::of));
     }
 
     /// Counts the calls that a task has spawned.
@@ -383,7 +393,7 @@ public final class Inspection {
     public Optional<FanOut> fanOut(TaskId id) {
         return find(id).flatMap(execution -> Optional.ofNullable(execution.familyOrNull())
                         .flatMap(family -> family.children().fanOut(execution.attempt(), execution.hasEnded())))
-                .or(() -> node.history().fanOutOf(id));
+                .or(() -> parts.records().history().fanOutOf(id));
     }
 
     /// Explains why a task waits, and why it was placed where it is.
@@ -392,10 +402,12 @@ public final class Inspection {
     /// @return an empty explanation if the task is not known
     public TaskReasons explain(TaskId id) {
         Optional<SpawnedCall<?>> spawned = findSpawned(id);
-        Optional<String> state = find(id).map(Waiting::describe);
+        Executions executions = parts.executions();
+        Waiting waiting = new Waiting(executions.queue(), executions.processors());
+        Optional<String> state = find(id).map(waiting::describe);
         return new TaskReasons(
                 state.isPresent() ? state : spawned.flatMap(each -> each.known().waitsFor()),
-                spawned.map(call -> node.runtime().explain(call.call())));
+                spawned.map(call -> parts.base().runtime().explain(call.call())));
     }
 
     /// The current stack of a task's thread.
@@ -411,7 +423,7 @@ public final class Inspection {
         if (thread == null) {
             return Optional.of(new TaskStack(TaskInfo.of(execution), "", List.of()));
         }
-        List<String> frames = Relay.stackOf(execution, thread).stream()
+        List<String> frames = Invocation.stackOf(execution, thread).stream()
                 .map(StackTraceElement::toString)
                 .toList();
         if (execution.hasEnded()) {
@@ -433,7 +445,7 @@ public final class Inspection {
             execution.get().cancel();
             return true;
         }
-        Optional<SpawnedCall<?>> placing = node.dispatcher().pending().all().stream()
+        Optional<SpawnedCall<?>> placing = parts.dispatcher().pending().all().stream()
                 .filter(each -> each.id().equals(id) && !each.isDone())
                 .findFirst()
                 .map(each -> each);
@@ -447,7 +459,8 @@ public final class Inspection {
     private void checkMayCancel(String function) {
         @Nullable Execution asking = Execution.currentOrNull();
         @Nullable
-        Failure denied = asking == null ? null : node.guard().refusal(Permission.CANCEL, asking.callers(), function);
+        Failure denied =
+                asking == null ? null : parts.base().guard().refusal(Permission.CANCEL, asking.callers(), function);
         if (denied != null) {
             throw new CallRefusedException(denied);
         }

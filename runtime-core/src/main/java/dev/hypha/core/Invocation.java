@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.CallFailedException;
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.bridge.CrowdedHeap;
@@ -13,6 +14,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.internal.ErrorGuard;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ final class Invocation {
         try {
             if (call.function().declaredOptions().hasPooledThreads()) {
                 PooledInvocation.start(call);
-            } else if (call.node.executions().admission().confirm(call)) {
+            } else if (call.host.admission().confirm(call)) {
                 runHere(call);
             }
         } catch (RuntimeException | Error e) {
@@ -75,15 +77,15 @@ final class Invocation {
         // First, because a throwable's methods may block: until the call has ended, it can be abandoned.
         Failure failure = failureOf(call, thrown);
         boolean isOfThisJvm = !(thrown instanceof CallRefusedException);
-        if (isOfThisJvm && failure instanceof Failure.Threw threw && FullHeap.isCauseOf(threw.thrown())) {
-            call.node.executions().processors().heapWasFull(call);
+        if (isOfThisJvm && failure instanceof Failure.Threw threw && isFullHeap(threw.thrown())) {
+            call.host.load().heapWasFull(call);
             failure = call.wasCrowded ? CrowdedHeap.mark(threw) : threw;
         }
         return Endings.end(call, null, failure);
     }
 
     static Failure failureOf(Execution call, Throwable thrown) {
-        call.node.executions().processors().stuckWatch().callThrew(thrown);
+        call.host.load().threw(thrown);
         if (call.isStopping()) {
             return Stops.failure(call, false);
         }
@@ -162,5 +164,21 @@ final class Invocation {
         FunctionDescriptor<Object, ?> typed = (FunctionDescriptor<Object, ?>) function;
         @Nullable Object value = typed.invoke(arguments, receiver);
         return function.traits().awaited() ? Stages.await(function, value) : value;
+    }
+
+    /// The frames of a call's function, whether that runs on its thread or in another process.
+    static List<StackTraceElement> stackOf(Execution call, Thread thread) {
+        @Nullable Family members = call.familyOrNull();
+        @Nullable List<StackTraceElement> relayed = members == null ? null : members.relayedStack;
+        return relayed != null ? relayed : FRAMES.ofFunction(thread.getStackTrace());
+    }
+
+    /// The failure of a nested call is about the heap of its own node, which has dealt with it.
+    private static boolean isFullHeap(ThrowableData thrown) {
+        return (thrown.isA("java.lang.OutOfMemoryError")
+                        && (thrown.headline().contains("Java heap space")
+                                || thrown.headline().contains("GC overhead")))
+                || (!thrown.isA(CallFailedException.class.getName())
+                        && thrown.cause().filter(Invocation::isFullHeap).isPresent());
     }
 }

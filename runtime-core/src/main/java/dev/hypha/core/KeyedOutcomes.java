@@ -106,9 +106,7 @@ final class KeyedOutcomes {
                 !failure.mayHaveRun() || first.function().traits().idempotent();
         boolean isOfCaller = failure instanceof Failure.Cancelled
                 || failure instanceof Failure.TimedOut
-                || (failure instanceof Failure.NotStarted
-                        && first instanceof RemoteExecution remote
-                        && remote.hasLostCaller());
+                || (failure instanceof Failure.NotStarted && first.hasLostCaller());
         boolean settles = !isRepeatable
                 || failure instanceof Failure.Threw
                 || (failure instanceof Failure.Incompatible && failure.mayHaveRun());
@@ -122,8 +120,7 @@ final class KeyedOutcomes {
             }
         }
         if (!again.isEmpty()) {
-            Thread.startVirtualThread(
-                    () -> again.forEach(first.node.executions().admission()::admitAgain));
+            Thread.startVirtualThread(() -> again.forEach(first.host.admission()::admitAgain));
         }
     }
 

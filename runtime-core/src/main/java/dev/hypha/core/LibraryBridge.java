@@ -22,68 +22,66 @@ import org.jspecify.annotations.Nullable;
 
 /// The [NodeBridge] of one node. It is in this package so that it can reach all parts of the node.
 final class LibraryBridge implements NodeBridge {
-    private final NodeParts node;
-    private final CallHost calls;
+    private final NodeParts parts;
     private volatile List<NodeBridge> group = List.of(this);
 
-    LibraryBridge(NodeParts node) {
-        this.node = node;
-        this.calls = new LibraryCallHost(node);
+    LibraryBridge(NodeParts parts) {
+        this.parts = parts;
     }
 
     @Override
     public DistributedRuntime runtime() {
-        return node.runtime();
+        return parts.base().runtime();
     }
 
     @Override
     public String cluster() {
-        return node.hello().cluster();
+        return parts.base().hello().cluster();
     }
 
     @Override
     public Map<String, String> settings() {
-        return node.services().environment().settings();
+        return parts.base().services().environment().settings();
     }
 
     @Override
     public SecurityProvider security() {
-        return node.services().environment().security();
+        return parts.base().services().environment().security();
     }
 
     @Override
     public String listenHost() {
-        return node.services().environment().listenHost();
+        return parts.base().services().environment().listenHost();
     }
 
     @Override
     public String advertisedHost() {
-        return node.services().environment().advertisedHost();
+        return parts.base().services().environment().advertisedHost();
     }
 
     @Override
     public ServiceMetrics metrics() {
-        return node.services().metrics();
+        return parts.base().services().metrics();
     }
 
     @Override
     public <S> S service(String name, Class<S> type) {
-        return type.cast(node.services().get(name));
+        return type.cast(parts.base().services().get(name));
     }
 
     @Override
     public Optional<String> denial(Permission permission, Identity caller, String function) {
-        return node.services().denial(permission, caller, function);
+        return parts.base().services().denial(permission, caller, function);
     }
 
     @Override
     public Map<NodeId, PeerInfo> peers() {
-        return node.services().peers();
+        return parts.base().services().peers();
     }
 
     @Override
     public OptionalLong featuresOf(NodeId worker) {
-        @Nullable CallerLink link = node.peers().linkTo(worker);
+        @Nullable CallerLink link = parts.routing().destinations().linkTo(worker);
         return link == null
                 ? OptionalLong.empty()
                 : OptionalLong.of(link.connection().peer().features());
@@ -91,43 +89,44 @@ final class LibraryBridge implements NodeBridge {
 
     @Override
     public List<NodeInfo> nodesWithAmounts() {
-        return node.peers().nodesWithAmounts();
+        return parts.peers().nodesWithAmounts();
     }
 
     @Override
     public boolean send(String service, NodeId to, byte[] message) {
-        return node.services().send(service, to, message);
+        return parts.base().services().send(service, to, message);
     }
 
     @Override
     public <R> JoinHandle<R> spawnOwn(Call<R> call) {
-        if (node.departure().isClosed()) {
-            throw new IllegalStateException("HYP-RUN-001 the runtime of node " + node.id() + " is closed");
+        if (parts.base().status().isClosed()) {
+            throw new IllegalStateException(
+                    "HYP-RUN-001 the runtime of node " + parts.base().id() + " is closed");
         }
-        SpawnedCall<R> spawned =
-                new SpawnedCall<>(call, node, node.dispatcher().open().nextNumber(), null, false);
-        node.dispatcher().start(spawned, TimeLimit.NONE);
+        SpawnedCall<R> spawned = new SpawnedCall<>(
+                call, parts.dispatcher(), parts.dispatcher().open().nextNumber(), null, false);
+        parts.dispatcher().start(spawned, TimeLimit.NONE);
         return spawned;
     }
 
     @Override
     public void slowStart(boolean enabled) {
-        node.executions().queue().change((queue, _) -> queue.limits().slowStart(enabled));
+        parts.executions().queue().change((queue, _) -> queue.limits().slowStart(enabled));
     }
 
     @Override
     public Map<String, Long> held() {
-        return Holdings.of(node);
+        return Holdings.of(parts.dispatcher(), parts.peers(), parts.executions());
     }
 
     @Override
     public UnitHost units() {
-        return node.units();
+        return parts.unitHost();
     }
 
     @Override
     public CallHost calls() {
-        return calls;
+        return parts.callHost();
     }
 
     @Override

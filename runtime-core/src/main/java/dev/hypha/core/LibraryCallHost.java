@@ -25,15 +25,21 @@ import org.jspecify.annotations.Nullable;
 
 /// The [CallHost] of one node.
 final class LibraryCallHost implements CallHost {
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Executions executions;
+    private final Dispatcher dispatcher;
+    private final LibraryUnitHost unitHost;
 
-    LibraryCallHost(NodeParts node) {
+    LibraryCallHost(NodeBase node, Executions executions, Dispatcher dispatcher, LibraryUnitHost unitHost) {
         this.node = node;
+        this.executions = executions;
+        this.dispatcher = dispatcher;
+        this.unitHost = unitHost;
     }
 
     @Override
     public ValueCodec values() {
-        return node.units().ofThisThread().values();
+        return unitHost.ofThisThread().values();
     }
 
     @Override
@@ -43,7 +49,7 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public void whenUnloaded(Runnable action) {
-        node.units().ofThisThread().whenUninstalled(action);
+        unitHost.ofThisThread().whenUninstalled(action);
     }
 
     @Override
@@ -53,8 +59,7 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public Optional<FunctionDescriptor<?, ?>> function(long id) {
-        return Optional.ofNullable(node.units().ofThisThread().functions().get(id))
-                .map(BoundFunctions.Entry::descriptor);
+        return Optional.ofNullable(unitHost.ofThisThread().functions().get(id)).map(BoundFunctions.Entry::descriptor);
     }
 
     @Override
@@ -67,10 +72,10 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public int room(FunctionDescriptor<?, ?> function, Placement placement) {
-        NodeQueue queue = node.executions().queue();
+        NodeQueue queue = executions.queue();
         Map<String, Long> resources = placement.rules().resources();
         if (queue.holdsOthers()
-                || node.departure().isRetired()
+                || node.status().isRetired()
                 || node.refusalToStart(function, true) != null
                 || !admits(placement)
                 || !queue.hasRoom(resources)) {
@@ -92,8 +97,8 @@ final class LibraryCallHost implements CallHost {
     @Override
     public StoredRun.Control start(Call<?> call, StoredRun run) {
         HostedCall<?> hosted =
-                new HostedCall<>(call, node, node.dispatcher().open().nextNumber(), run);
-        node.dispatcher().start(hosted, TimeLimit.NONE);
+                new HostedCall<>(call, dispatcher, dispatcher.open().nextNumber(), run);
+        dispatcher.start(hosted, TimeLimit.NONE);
         return hosted;
     }
 
@@ -145,12 +150,12 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public void whenRetired(Runnable action) {
-        node.departure().whenRetired(action);
+        node.status().whenRetired(action);
     }
 
     @Override
     public boolean isCutOff() {
-        return node.departure().isCutOff();
+        return node.status().isCutOff();
     }
 
     @Override

@@ -42,7 +42,7 @@ final class LimitReadings implements Readings {
         }
     }
 
-    private final NodeParts node;
+    private final Executions executions;
     private final int processors;
     private final ChildPrograms children = new ChildPrograms();
     private final ProgramOwners<Execution> owners = new ProgramOwners<>();
@@ -53,8 +53,8 @@ final class LimitReadings implements Readings {
     private final Map<FunctionProfile, Verdict> verdicts = new HashMap<>();
     private long lastNanos = System.nanoTime() - PERIOD_NANOS;
 
-    LimitReadings(NodeParts node, int processors) {
-        this.node = node;
+    LimitReadings(Executions executions, int processors) {
+        this.executions = executions;
         this.processors = processors;
     }
 
@@ -136,7 +136,7 @@ final class LimitReadings implements Readings {
         // First, because later calls have no program in the reading.
         List<Execution> calls = newestFirst(running(withPrograms::containsKey));
         ProgramLoad load = children.read();
-        calls.forEach(call -> node.programs().runningOf(call).forEach(child -> owners.started(child, call)));
+        calls.forEach(call -> call.host.programs().runningOf(call).forEach(child -> owners.started(child, call)));
         owners.update(
                 load.programs().stream().map(ProgramLoad.Program::child).collect(Collectors.toCollection(TreeSet::new)),
                 calls,
@@ -151,7 +151,7 @@ final class LimitReadings implements Readings {
 
     private List<Execution> running(Predicate<FunctionProfile> functions) {
         List<Execution> calls = new ArrayList<>();
-        node.executions().forEachAdmitted(call -> {
+        executions.forEachAdmitted(call -> {
             if (call.turn() != null && call.isInFunction() && functions.test(call.profile())) {
                 calls.add(call);
             }
@@ -176,7 +176,7 @@ final class LimitReadings implements Readings {
 
     /// The stack is a guess, for programs that were not started through the call.
     private boolean waitsForProgram(Execution call) {
-        return !node.programs().runningOf(call).isEmpty()
+        return !call.host.programs().runningOf(call).isEmpty()
                 || (call.thread() instanceof Thread thread && JvmReadings.OF_THIS_JVM.waitsForProgram(thread));
     }
 }

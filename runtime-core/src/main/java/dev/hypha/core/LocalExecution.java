@@ -28,8 +28,8 @@ final class LocalExecution extends Execution {
     private final SpawnedCall<?> spawned;
     private final Object arguments;
 
-    LocalExecution(NodeParts node, Unit unit, SpawnedCall<?> spawned, Object arguments) {
-        super(node, unit);
+    LocalExecution(ExecutionHost host, Unit unit, SpawnedCall<?> spawned, Object arguments) {
+        super(host, unit, false);
         this.spawned = spawned;
         this.arguments = arguments;
     }
@@ -97,7 +97,7 @@ final class LocalExecution extends Execution {
             return failure;
         }
         Endings.record(this, null);
-        node.health().succeeded(spawned, node.id());
+        spawned.dispatcher.routing().health().succeeded(spawned, node());
         spawned.succeed(isolated);
         return null;
     }
@@ -115,22 +115,28 @@ final class LocalExecution extends Execution {
 
     @Override
     Caller queuedBy() {
-        NodeQueue queue = node.executions().queue();
+        NodeQueue queue = spawned.dispatcher.executions().queue();
         return spawned instanceof HostedCall ? queue.store : queue.own;
     }
 
     /// Lets the call leave for another node, because it waits here.
+    @Override
     void reportQueued(boolean isFull) {
         if (spawned instanceof HostedCall<?> hosted) {
             hosted.returnToStore(this);
         } else if (state().waitsFor(Wait.QUEUE)) {
-            node.balancing().queued(spawned, null, isFull);
+            spawned.dispatcher.routing().balancing().queued(spawned, null, isFull);
         }
     }
 
     @Override
+    void reportDequeued() {
+        spawned.dispatcher.routing().balancing().stopsWaiting(spawned);
+    }
+
+    @Override
     void confirmStart() {
-        if (node.departure().isCutOff() && !ungated && !profile().isBackground()) {
+        if (host.node().status().isCutOff() && !ungated && !profile().isBackground()) {
             state().stop(Reason.CANCELLED); // the drain has missed it while it was being placed
         } else if (!spawned.wins(CallerState.Event.START, this)) {
             state().stop(spawned.isCancelRequested() ? Reason.CANCELLED : Reason.DEADLINE);
@@ -162,7 +168,7 @@ final class LocalExecution extends Execution {
 
     @Override
     void forget() {
-        node.executions().ended(this);
+        spawned.dispatcher.executions().ended(this);
     }
 
     @Override
@@ -182,7 +188,7 @@ final class LocalExecution extends Execution {
 
     @Override
     public NodeId caller() {
-        return node.id();
+        return node();
     }
 
     @Override
@@ -207,14 +213,23 @@ final class LocalExecution extends Execution {
     }
 
     @Override
-    TaskDetails details() {
-        return TaskDetails.of(
-                this,
-                spawned.isDetached(),
-                spawned.parent(),
-                new TaskDetails.Checkpoints(
-                        spawned.known().restoredCheckpoint() != null,
-                        spawned.known().checkpointBytes().isPresent()));
+    boolean hasCheckpoint() {
+        return spawned.known().checkpoint() != null;
+    }
+
+    @Override
+    boolean detached() {
+        return spawned.isDetached();
+    }
+
+    @Override
+    Optional<TaskId> parentId() {
+        return spawned.parent();
+    }
+
+    @Override
+    boolean isLocal() {
+        return true;
     }
 
     @Override

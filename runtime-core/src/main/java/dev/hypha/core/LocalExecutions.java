@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 final class LocalExecutions {
     private static final int SIZE_MAX = 64 * 1024;
 
-    private final AtomicReferenceArray<LocalExecution> places;
-    private final Set<LocalExecution> others = ConcurrentHashMap.newKeySet();
+    private final AtomicReferenceArray<Execution> places;
+    private final Set<Execution> others = ConcurrentHashMap.newKeySet();
 
     /// False on a worker that only runs the calls of others, whose samples then need not read the array.
     private volatile boolean used;
@@ -27,11 +27,11 @@ final class LocalExecutions {
         places = new AtomicReferenceArray<>(size);
     }
 
-    private int place(LocalExecution execution) {
+    private int place(Execution execution) {
         return (int) execution.sequence() & (places.length() - 1);
     }
 
-    void add(LocalExecution execution) {
+    void add(Execution execution) {
         if (!used) {
             used = true;
         }
@@ -40,25 +40,25 @@ final class LocalExecutions {
         }
     }
 
-    void remove(LocalExecution execution) {
+    void remove(Execution execution) {
         if (!places.compareAndSet(place(execution), execution, null)) {
             others.remove(execution);
         }
     }
 
-    List<LocalExecution> all() {
-        List<LocalExecution> found = new ArrayList<>();
+    List<Execution> all() {
+        List<Execution> found = new ArrayList<>();
         forEach(found::add);
         return found;
     }
 
-    void forEach(Consumer<? super LocalExecution> visitor) {
+    void forEach(Consumer<? super Execution> visitor) {
         if (!used) {
             return;
         }
         others.forEach(visitor);
         for (int i = 0; i < places.length(); i++) {
-            LocalExecution execution = places.getAcquire(i);
+            Execution execution = places.getAcquire(i);
             if (execution != null) {
                 visitor.accept(execution);
             }

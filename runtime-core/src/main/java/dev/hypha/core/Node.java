@@ -44,13 +44,14 @@ import org.jspecify.annotations.Nullable;
 
 /// One node: a runtime that spawns calls, and runs the calls of other nodes.
 ///
-/// An assembly creates it from a [NodeSpec], calls [#listen], and adds its [#peers]. [NodeParts] contains the objects
-/// that the parts of the node share.
+/// An assembly creates it from a [NodeSpec], calls [#listen], and adds its [#peers]. [NodeParts] creates and
+/// connects its parts.
 public final class Node implements DistributedRuntime, NodeServices.Owner {
     private static final long NEWS_PERIOD_MILLIS = 20;
 
     private final NodeSpec spec;
     private final NodeParts parts;
+    private final NodeBase base;
     private final NodeGauges gauges;
     private final Set<ExecutorService> executors = ConcurrentHashMap.newKeySet();
     private final List<Transport.Listener> listeners = new ArrayList<>();
@@ -59,6 +60,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     private Node(NodeSpec spec) {
         this.spec = spec;
         this.parts = new NodeParts(spec, this, this::free);
+        this.base = parts.base();
         this.gauges = new NodeGauges(parts, spec);
     }
 
@@ -89,14 +91,14 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @param keys their keys
     /// @throws IllegalArgumentException if there are too many, or one is blank or too long
     public void logContextKeys(List<String> keys) {
-        parts.logContextKeys(LogEntries.checked(keys));
+        base.logContextKeys(LogEntries.checked(keys));
     }
 
     /// Gives the setups of units what the node's own setups can read.
     ///
     /// @param prepared what those have made
     public void setUpBy(PreparedNode prepared) {
-        parts.units().settings(prepared.settings);
+        base.units().settings(prepared.settings);
     }
 
     /// Lets calls of other nodes wait until [#acceptCalls]. Must be called before the node listens.
@@ -112,14 +114,16 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     private static Node start(NodeSpec spec, boolean unready) {
         Node node = new Node(spec);
         node.gauges.starting(unready);
-        Timers timers = node.parts.timers();
+        Routing routing = node.parts.routing();
+        Executions executions = node.parts.executions();
+        Timers timers = node.base.timers();
         timers.everyMillis(NEWS_PERIOD_MILLIS, node::tick);
-        timers.everyMillis(NodeHealth.PERIOD_MILLIS, node.parts.health()::report);
-        timers.everyMillis(SuspectCalls.PERIOD_MILLIS, node.parts.suspects()::look);
-        timers.everyMillis(ThreadLocalWatch.PERIOD_MILLIS, new ThreadLocalWatch(node.parts)::look);
+        timers.everyMillis(NodeHealth.PERIOD_MILLIS, () -> routing.health().report(routing.destinations()));
+        timers.everyMillis(SuspectCalls.PERIOD_MILLIS, routing.suspects()::look);
+        timers.everyMillis(ThreadLocalWatch.PERIOD_MILLIS, new ThreadLocalWatch(node.id(), executions)::look);
         Carriers.retain();
-        timers.everyMillis(ResourceWatch.PERIOD_MILLIS, new ResourceWatch(node.parts)::look);
-        @Nullable Listeners listeners = node.parts.events().listeners();
+        timers.everyMillis(ResourceWatch.PERIOD_MILLIS, new ResourceWatch(node.id(), executions.queue())::look);
+        @Nullable Listeners listeners = node.base.events().listeners();
         if (listeners != null) {
             listeners.started(node.gauges);
         }
@@ -127,16 +131,16 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     }
 
     private void tick() {
-        parts.clock().tick();
-        parts.history().tick();
-        parts.taskEvents().tick();
+        base.clock().tick();
+        parts.records().history().tick();
+        parts.records().feeds().tick();
         parts.executions().tellNews();
         parts.executions().processors().tick();
-        parts.balancing().tick();
-        parts.dispatcher().unsent().tick();
+        parts.routing().balancing().tick();
+        parts.unsent().tick();
 
-        parts.peers().undecided().look();
-        parts.futureWaits().look();
+        parts.routing().undecided().look();
+        parts.executions().host().futureWaits().look();
     }
 
     /// Accepts calls of other nodes at an endpoint.
@@ -144,31 +148,32 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @param endpoint the endpoint; it may leave the choice of a port to the system
     /// @return the actual endpoint
     public synchronized Endpoint listen(Endpoint endpoint) {
-        Transport.Listener listener = spec.transport().listen(endpoint, parts.hello(), parts.values(), this::accept);
+        Transport.Listener listener = spec.transport().listen(endpoint, base.hello(), base.values(), this::accept);
         listeners.add(listener);
         return listener.endpoint();
     }
 
     private CalleeSession accept(Connection connection) {
-        CalleeSession session = new CalleeSession(parts, connection);
+        CalleeSession session =
+                new CalleeSession(base, parts.executions(), parts.routing().witnesses(), connection);
         parts.executions().add(session);
-        parts.agreements().offer(connection);
-        parts.gossip().opened(connection);
-        parts.services().opened(connection);
-        parts.events().connectionOpened(connection, RuntimeEvent.Opening.ACCEPTED, 0);
-        if (parts.departure().isDraining()) {
+        base.agreements().offer(connection);
+        base.gossip().opened(connection);
+        base.services().opened(connection);
+        base.events().connectionOpened(connection, RuntimeEvent.Opening.ACCEPTED, 0);
+        if (base.status().isDraining()) {
             session.goAway();
-            if (parts.departure().isSettled()) {
+            if (base.status().isSettled()) {
                 session.settled();
             }
         }
-        Hello hello = parts.hello();
-        FactsFrame now = parts.facts().claimed();
+        Hello hello = base.hello();
+        FactsFrame now = base.facts().claimed();
         if (!now.labels().equals(hello.labels()) || !now.taints().equals(hello.taints())) {
             session.tell(now);
         }
-        parts.functions().abilities().unexpectedBy(connection.peer(), hello).ifPresent(connection::send);
-        parts.units().tell(session);
+        base.functions().abilities().unexpectedBy(connection.peer(), hello).ifPresent(connection::send);
+        parts.unitHost().tell(session);
         return session;
     }
 
@@ -183,15 +188,15 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     ///
     /// @return the exchange
     public Gossip gossip() {
-        return parts.gossip();
+        return base.gossip();
     }
 
     @Override
     public NodeServices services() {
-        return parts.services();
+        return base.services();
     }
 
-    /// The objects that the parts of the node share.
+    /// The parts of the node.
     NodeParts parts() {
         return parts;
     }
@@ -236,11 +241,12 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     }
 
     private <R> SpawnedCall<R> newCall(Call<R> call, boolean detached) {
-        parts.departure().checkSpawn();
+        parts.dispatcher().checkSpawn();
         long number = parts.dispatcher().open().nextNumber();
         @Nullable Execution parent = Execution.currentOrNull();
-        @Nullable Listeners listeners = parts.events().listeners();
-        SpawnedCall<R> spawned = new SpawnedCall<>(parts.units().routed(call), parts, number, parent, detached);
+        @Nullable Listeners listeners = base.events().listeners();
+        SpawnedCall<R> spawned =
+                new SpawnedCall<>(base.units().routed(call), parts.dispatcher(), number, parent, detached);
         if (listeners != null) {
             spawned.observer = new SpawnObserver(listeners.spawned(spawned));
         }
@@ -249,9 +255,9 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public Explanation explain(Call<?> call) {
-        return parts.peers()
+        return parts.routing()
                 .destinations()
-                .explain(parts.units().routed(call), parts.dispatcher().open().lastNumber() + 1);
+                .explain(base.units().routed(call), parts.dispatcher().open().lastNumber() + 1);
     }
 
     @Override
@@ -268,15 +274,15 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         return new Scope<>(
                 this,
                 this::spawn,
-                parts.units()::codecOf,
+                base.units()::codecOf,
                 window,
                 spec.options().cancelGrace(),
-                parts.dispatcher().unsent().inputs());
+                parts.unsent().inputs());
     }
 
     @Override
     public ExecutorService executor() {
-        if (parts.departure().isRetired() || parts.departure().isClosed()) {
+        if (base.status().isRetired() || base.status().isClosed()) {
             throw new IllegalStateException("HYP-RUN-001 the runtime of node " + id() + " is closed");
         }
         executors.removeIf(ExecutorService::isTerminated);
@@ -288,7 +294,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public NodeInfo self() {
-        return parts.self();
+        return base.self();
     }
 
     /// Changes the node's labels. Calls that are already here stay; later ones are placed by the new labels.
@@ -296,7 +302,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @param claimed all labels, except restricted ones and those that represent the node's resources
     /// @throws IllegalArgumentException `HYP-AUTH-005` if some are restricted
     public synchronized void labels(Map<String, String> claimed) {
-        tell(parts.facts().labels(claimed));
+        tell(base.facts().labels(claimed));
     }
 
     /// Changes the node's taints. Calls on this node that do not tolerate a `NoExecute` taint are evicted:
@@ -306,8 +312,8 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     ///
     /// @param taints all taints
     public synchronized void taints(List<Taint> taints) {
-        tell(parts.facts().taints(taints));
-        parts.evictions().changed(taints);
+        tell(base.facts().taints(taints));
+        parts.executions().evictions().changed(taints);
     }
 
     private void tell(FactsFrame changed) {
@@ -341,7 +347,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// Accepts no more calls from this program, except those that running tasks spawn. Calls from other nodes are
     /// still accepted.
     public void retire() {
-        parts.departure().retire();
+        base.status().retire();
     }
 
     /// Waits until several nodes have no more work at the same time: no call runs or waits there, and no call
@@ -354,7 +360,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     public static boolean awaitQuiet(Collection<Node> nodes, Duration timeout) throws InterruptedException {
         return Quiet.await(
                 timeout,
-                () -> nodes.stream().allMatch(node -> node.parts.departure().isQuiet(null)));
+                () -> nodes.stream().allMatch(node -> node.parts.dispatcher().isQuiet(null)));
     }
 
     /// Refuses new calls, gives back calls that have not started, and moves running calls that have made a
@@ -399,7 +405,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     ///
     /// @param sink the sink; [TaskCheckpointSink#NONE] for none
     public void keepCheckpointsIn(TaskCheckpointSink sink) {
-        parts.keepCheckpointsIn(sink);
+        base.keepCheckpointsIn(sink);
     }
 
     // ---- fencing
@@ -426,22 +432,22 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     }
 
     private synchronized void free(Consumer<Transport> ending) {
-        parts.facts().close();
+        base.facts().close();
         executors.forEach(ExecutorService::shutdownNow);
         for (Transport.Listener listener : listeners) {
             listener.close();
         }
         ending.accept(spec.transport());
-        parts.services().stop();
-        parts.programs().close();
-        parts.pools().close();
-        parts.timers().close();
+        base.services().stop();
+        parts.executions().host().programs().close();
+        parts.executions().host().pools().close();
+        base.timers().close();
         parts.executions().processors().close();
         Carriers.release();
         parts.dispatcher().pending().nodeClosed();
-        parts.peers().undecided().look();
+        parts.routing().undecided().look();
         whenFreed.run();
-        @Nullable Listeners known = parts.events().listeners();
+        @Nullable Listeners known = base.events().listeners();
         if (known != null) {
             known.stopped(gauges);
         }
@@ -453,7 +459,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     ///
     /// @param event creates the event for this node
     public void tell(Function<NodeId, RuntimeEvent> event) {
-        parts.events().report(event);
+        base.events().report(event);
     }
 
     /// The current readings of this node.
@@ -490,13 +496,13 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     ///
     /// @return a random number, new at every start
     public long incarnation() {
-        return parts.hello().incarnation();
+        return base.hello().incarnation();
     }
 
     /// When the node started, as it reports it to others.
     ///
     /// @return milliseconds since 1970
     public long startedAtMillis() {
-        return parts.hello().startedAtMillis();
+        return base.hello().startedAtMillis();
     }
 }

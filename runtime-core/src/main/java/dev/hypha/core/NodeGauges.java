@@ -16,18 +16,18 @@ import java.util.stream.Collectors;
 
 /// The readings of one node.
 final class NodeGauges implements NodeReadings {
-    private final NodeParts node;
+    private final NodeParts parts;
     private final NodeSpec spec;
     private volatile boolean starting;
 
-    NodeGauges(NodeParts node, NodeSpec spec) {
-        this.node = node;
+    NodeGauges(NodeParts parts, NodeSpec spec) {
+        this.parts = parts;
         this.spec = spec;
     }
 
     @Override
     public NodeId node() {
-        return node.id();
+        return parts.base().id();
     }
 
     @Override
@@ -37,7 +37,7 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public NodeInfo.State state() {
-        NodeInfo.State state = node.self().state();
+        NodeInfo.State state = parts.base().self().state();
         return starting && state == NodeInfo.State.ACTIVE ? NodeInfo.State.CONNECTING : state;
     }
 
@@ -52,22 +52,22 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public boolean fenced() {
-        return node.fencing().isRaised();
+        return parts.base().status().isFenced();
     }
 
     @Override
     public boolean refused() {
-        return node.peers().turnAway();
+        return parts.peers().turnAway();
     }
 
     @Override
     public int running() {
-        return node.executions().queue().slots().taken();
+        return parts.executions().queue().slots().taken();
     }
 
     @Override
     public int queued() {
-        return node.executions().queue().waiting();
+        return parts.executions().queue().waiting();
     }
 
     @Override
@@ -77,43 +77,43 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public int processors() {
-        return runsCalls() ? node.executions().processors().count() : 0;
+        return runsCalls() ? parts.executions().processors().count() : 0;
     }
 
     @Override
     public int computing() {
-        return node.executions().processors().computing();
+        return parts.executions().processors().computing();
     }
 
     @Override
     public int waitingForProcessor() {
-        return node.executions().queue().waitingFor(Obstacle.PROCESSOR);
+        return parts.executions().queue().waitingFor(Obstacle.PROCESSOR);
     }
 
     @Override
     public Duration waitingWork() {
-        return node.dispatcher().unsent().waitingWork();
+        return parts.unsent().waitingWork();
     }
 
     @Override
     public Map<String, Long> abandoned() {
-        return node.executions().processors().abandoned().stream()
+        return parts.executions().processors().abandoned().stream()
                 .collect(Collectors.groupingBy(each -> each.function().name(), TreeMap::new, Collectors.counting()));
     }
 
     @Override
     public List<Limit> limits() {
-        return node.executions().queue().read(queue -> queue.limits().readings());
+        return parts.executions().queue().read(queue -> queue.limits().readings());
     }
 
     @Override
     public boolean stuck() {
-        return node.executions().processors().isStuck();
+        return parts.executions().processors().isStuck();
     }
 
     @Override
     public List<NodeInfo> nodes() {
-        return node.peers().nodes();
+        return parts.peers().nodes();
     }
 
     @Override
@@ -123,21 +123,21 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public CodecReadings codec() {
-        return node.values() instanceof MeasuredCodec measured ? measured.readings() : CodecReadings.NONE;
+        return parts.base().values() instanceof MeasuredCodec measured ? measured.readings() : CodecReadings.NONE;
     }
 
     @Override
     public Optional<Instant> certificateExpiry() {
-        return node.certificateExpiry();
+        return parts.base().certificateExpiry();
     }
 
     @Override
     public ServiceMetrics services() {
-        return node.services().metrics();
+        return parts.base().services().metrics();
     }
 
     @Override
     public String toString() {
-        return "readings of node " + node.id();
+        return "readings of node " + parts.base().id();
     }
 }

@@ -30,13 +30,13 @@ final class NodeHealth {
     static final long PERIOD_MILLIS = 1_000;
     private static final int FAILURE_CHARS_MAX = 300;
 
-    private final NodeParts node;
+    private final NodeId node;
     private final Map<FunctionDescriptor<?, ?>, FunctionHealth> functions = new ConcurrentHashMap<>();
 
     /// The avoided nodes and their functions at the last report.
     private volatile Map<NodeId, List<Avoidance>> reported = Map.of();
 
-    NodeHealth(NodeParts node) {
+    NodeHealth(NodeId node) {
         this.node = node;
     }
 
@@ -52,12 +52,12 @@ final class NodeHealth {
     }
 
     /// Records that an attempt has failed on a node.
-    void failed(SpawnedCall<?> spawned, NodeId where, Failure failure) {
+    void failed(SpawnedCall<?> spawned, NodeId where, Failure failure, Destinations destinations) {
         Call<?> call = spawned.call();
         if (!isFree(call) || call.options().idempotencyKey().isPresent()) {
             return; // the failure of a key may be a remembered one
         }
-        List<NodeId> others = node.peers().destinations().others(call, where);
+        List<NodeId> others = destinations.others(call, where);
         if (others.isEmpty()) {
             return;
         }
@@ -140,7 +140,7 @@ final class NodeHealth {
 
     /// For which functions this node avoids itself.
     List<Avoidance> ofThisNode() {
-        return avoided().getOrDefault(node.id(), List.of());
+        return avoided().getOrDefault(node, List.of());
     }
 
     private Map<NodeId, List<Avoidance>> avoided() {
@@ -149,7 +149,7 @@ final class NodeHealth {
             synchronized (health) {
                 health.avoided()
                         .forEach((avoided, why) -> all.computeIfAbsent(avoided, _ -> new ArrayList<>())
-                                .add(new Avoidance(node.id(), function.name(), why)));
+                                .add(new Avoidance(node, function.name(), why)));
             }
         });
         return all;
@@ -157,7 +157,7 @@ final class NodeHealth {
 
     /// Logs changes, and reports to the avoided nodes, because operators can ask those but not clients. Called
     /// periodically.
-    void report() {
+    void report(Destinations destinations) {
 
         for (FunctionDescriptor<?, ?> function : functions.keySet()) {
             functions.computeIfPresent(function, (_, health) -> {
@@ -172,7 +172,7 @@ final class NodeHealth {
         for (NodeId each : concerned) {
             List<Avoidance> current = now.getOrDefault(each, List.of());
             log(each, reported.getOrDefault(each, List.of()), current);
-            @Nullable CallerLink link = node.peers().linkTo(each);
+            @Nullable CallerLink link = destinations.linkTo(each);
             if (link != null && link.knows(Features.AVOIDANCE)) {
                 link.connection()
                         .send(new AvoidedFrame(current.stream()
@@ -189,14 +189,14 @@ final class NodeHealth {
                 LOG.warn(
                         "HYP-PLACE-003 node {} avoids {} for {}: {}. It tries that node again from time to time; look at"
                                 + " the log there",
-                        node.id(),
+                        node,
                         avoided,
                         each.function(),
                         each.reason());
             }
         }
         if (now.isEmpty()) {
-            LOG.info("node {} no longer avoids {}", node.id(), avoided);
+            LOG.info("node {} no longer avoids {}", node, avoided);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.hypha.core.internal.scheduling.Obstacle;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;
@@ -45,5 +46,15 @@ public record NodeLoad(Slots slots, Machine machine, Map<String, FunctionLoad> f
                     runtime.maxMemory(),
                     Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()));
         }
+    }
+
+    /// The state of the slots, for operators.
+    static Slots slotsOf(NodeQueue queue) {
+        var slots = queue.slots();
+        return new Slots(
+                slots.limit(),
+                slots.taken(),
+                Math.max(0, queue.waiting() - queue.waitingFor(Obstacle.RESOURCES)),
+                slots.admitted());
     }
 }

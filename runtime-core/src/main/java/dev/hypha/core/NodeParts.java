@@ -1,290 +1,91 @@
 package dev.hypha.core;
 
 import dev.hypha.DistributedRuntime;
-import dev.hypha.Failure;
 import dev.hypha.NodeId;
-import dev.hypha.NodeInfo;
-import dev.hypha.codec.ForyCodec;
-import dev.hypha.core.internal.code.Agreements;
-import dev.hypha.core.internal.code.BoundFunctions;
-import dev.hypha.core.internal.code.Unit;
-import dev.hypha.core.internal.frames.OutcomeFrame;
-import dev.hypha.core.internal.inspection.CoarseClock;
-import dev.hypha.core.internal.inspection.Listeners;
-import dev.hypha.core.internal.inspection.MeasuredCodec;
-import dev.hypha.core.internal.inspection.NodeEvents;
-import dev.hypha.core.internal.support.Timers;
-import dev.hypha.spi.FunctionDescriptor;
-import dev.hypha.spi.ValueCodec;
-import dev.hypha.transport.Hello;
+import dev.hypha.core.internal.channels.ChannelLink;
 import dev.hypha.transport.Transport;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The objects that the parts of one node share. Programs use [Node].
-///
-/// A part that needs only one or two others receives them directly; this class is for parts that need many.
+/// Creates the parts of one node, from the lowest layer up, and gives each its collaborators. Only what presents the
+/// whole node gets this object: the [Node], and its views for operators and libraries.
 final class NodeParts {
-    private final NodeSpec spec;
-    private final DistributedRuntime runtime;
-    private final NodeFacts facts;
-    private final Hello hello;
-    private final Unit classPath;
-    private final Agreements agreements;
-    private final NodeUnits units;
-    private final NodeEvents events;
-    private final Timers timers;
-    private final CoarseClock clock = new CoarseClock();
+    private final NodeBase base;
+    private final TaskRecords records;
     private final Executions executions;
-    private final Evictions evictions;
-    private final Guard guard;
-    private final Gossip gossip = new Gossip();
-    private final NodeServices services = new NodeServices(this);
-    private final TaskHistory history = new TaskHistory();
-    private final TaskEventFeeds taskEvents = new TaskEventFeeds();
-    private final NodeHealth health = new NodeHealth(this);
-    private final Balancing balancing = new Balancing(this);
-    private final SuspectCalls suspects = new SuspectCalls(this);
-    private final FutureWaits futureWaits = new FutureWaits(this);
-    private final Programs programs = new Programs();
-    private final FunctionPools pools = new FunctionPools();
-    private final Dispatcher dispatcher;
     private final Peers peers;
-    private final Channels channels;
+    private final Dispatcher dispatcher;
+    private final UnsentCalls unsent;
     private final Fencing fencing;
     private final Departure departure;
-    private volatile TaskCheckpointSink checkpointSink = TaskCheckpointSink.NONE;
-    private volatile boolean keepsHistory;
-    private volatile List<String> logContextKeys = List.of();
+    private final LibraryUnitHost unitHost;
+    private final LibraryCallHost callHost;
 
     /// @param runtime the node as tasks see it
     /// @param freeing frees everything that the node holds, and ends its transport with the given action
     NodeParts(NodeSpec spec, DistributedRuntime runtime, Consumer<Consumer<Transport>> freeing) {
-        this.spec = spec;
-        this.runtime = runtime;
-        NodeSpec.NodeIdentity identity = spec.identity();
-        this.facts = new NodeFacts(spec);
-        this.hello = new Hello(
-                identity.cluster(),
-                identity.id(),
-                ThreadLocalRandom.current().nextLong(),
-                System.currentTimeMillis(),
-                identity.runsCalls(),
-                facts.claimed().labels(),
-                facts.claimed().taints(),
-                spec.catalogues().fingerprint());
-        BoundFunctions functions = new BoundFunctions(
-                identity.id(),
-                spec.catalogues().functions(),
-                spec.bindings(),
-                spec.options().slowInline().toNanos());
-        @Nullable
-        Listeners listeners = Listeners.of(identity.id(), spec.observation().listeners());
-        this.events = new NodeEvents(identity.id(), listeners);
-        ValueCodec values = listeners == null ? spec.values() : new MeasuredCodec(spec.values());
-        ValueCodec results = spec.values() instanceof ForyCodec fory ? fory.renewing() : values;
-        this.classPath = new Unit("", spec.catalogues(), functions, values, results, Catalogues.context());
-        this.agreements = new Agreements(spec.values(), values);
-        this.units = new NodeUnits(this, classPath, spec.bindings());
-        this.timers = new Timers(identity.id().name());
-        this.executions = new Executions(this, identity.resources(), spec.options());
-        this.evictions = new Evictions(identity.id(), executions);
-        this.guard = new Guard(identity.id(), facts, functions.size(), events, spec.authorizer());
-        this.dispatcher = new Dispatcher(this);
-        this.peers = new Peers(this);
-        this.channels = new Channels(this);
-        this.fencing = new Fencing(identity.id(), executions, peers, events);
-        this.departure = new Departure(this, freeing);
-        evictions.changed(identity.taints());
-        facts.watch(peers::changed);
-        services.metrics().provideEach(NodeHealth.METRIC, health::counts);
+        ToRouting toRouting = new ToRouting();
+        this.base = new NodeBase(spec, runtime, new LibraryBridge(this));
+        this.records = new TaskRecords();
+        this.executions =
+                new Executions(base, spec.identity().resources(), records, new Channels(base, toRouting), toRouting);
+        this.peers = new Peers(base, executions);
+        this.dispatcher = new Dispatcher(base, peers.routing(), executions);
+        this.unsent = new UnsentCalls(executions, peers, dispatcher.pending());
+        this.fencing = new Fencing(base, executions, peers);
+        this.departure = new Departure(base, executions, dispatcher, peers, freeing);
+        this.unitHost = new LibraryUnitHost(base, executions, peers.routing(), spec.bindings());
+        this.callHost = new LibraryCallHost(base, executions, dispatcher, unitHost);
+        executions.evictions().changed(spec.identity().taints());
+        base.facts().watch(peers::changed);
+        base.services().metrics().provideEach(NodeHealth.METRIC, peers.routing().health()::counts);
     }
 
-    // ---- the identity of the node
+    /// Connects the callee's side to the [Routing], which is created after it.
+    private final class ToRouting implements Executions.Listener, Channels.Links {
+        @Override
+        public void stuckChanged() {
+            routing().destinations().changed();
+        }
 
-    NodeId id() {
-        return spec.identity().id();
+        @Override
+        public void processorIdle() {
+            routing().balancing().idle(null);
+        }
+
+        @Override
+        public @Nullable ChannelLink linkTo(NodeId other) {
+            return routing().destinations().linkTo(other);
+        }
+
+        @Override
+        public void whenChanged(Runnable action, long timeoutNanos) {
+            routing().destinations().whenChanged(action, timeoutNanos);
+        }
     }
 
-    Hello hello() {
-        return hello;
+    NodeBase base() {
+        return base;
     }
 
-    /// The claimed and proven labels of the node, and its taints.
-    NodeFacts facts() {
-        return facts;
-    }
-
-    LabelProof proof() {
-        return spec.proof();
-    }
-
-    Optional<Instant> certificateExpiry() {
-        return spec.observation().certificateExpiry().get();
-    }
-
-    NodeOptions options() {
-        return spec.options();
-    }
-
-    /// The node as programs see it.
-    NodeInfo self() {
-        boolean leaving = departure.isDraining() || departure.isRetired();
-        return infoIn(
-                departure.isClosed() ? NodeInfo.State.LEFT : leaving ? NodeInfo.State.DRAINING : NodeInfo.State.ACTIVE);
-    }
-
-    /// The node as a destination for its own calls. It accepts them until it is closed, so that draining calls
-    /// can continue.
-    NodeInfo selfAsCandidate() {
-        return infoIn(departure.isClosed() ? NodeInfo.State.LEFT : NodeInfo.State.ACTIVE);
-    }
-
-    private NodeInfo infoIn(NodeInfo.State state) {
-        return new NodeInfo(
-                id(), facts.labels(), facts.claimed().taints(), spec.identity().runsCalls(), true, state);
-    }
-
-    // ---- calls that run here
-
-    Unit classPath() {
-        return classPath;
-    }
-
-    NodeUnits units() {
-        return units;
-    }
-
-    /// The functions of the class path.
-    BoundFunctions functions() {
-        return classPath.functions();
+    TaskRecords records() {
+        return records;
     }
 
     Executions executions() {
         return executions;
     }
 
-    Programs programs() {
-        return programs;
+    Peers peers() {
+        return peers;
     }
-
-    FunctionPools pools() {
-        return pools;
-    }
-
-    Evictions evictions() {
-        return evictions;
-    }
-
-    TaskEventFeeds taskEvents() {
-        return taskEvents;
-    }
-
-    TaskHistory history() {
-        return history;
-    }
-
-    boolean keepsHistory() {
-        return keepsHistory;
-    }
-
-    void keepHistory() {
-        keepsHistory = true;
-    }
-
-    Guard guard() {
-        return guard;
-    }
-
-    /// Returns why this node currently does not start a call of a function, or null if it does.
-    @Nullable
-    Failure refusalToStart(FunctionDescriptor<?, ?> function, boolean local) {
-        return departure.isDraining() ? draining() : fencing.refusal(function, local);
-    }
-
-    /// The failure of calls that this node does not start because it drains.
-    Failure draining() {
-        return OutcomeFrame.draining(id());
-    }
-
-    /// The failure of calls for which this node has no room.
-    Failure full() {
-        return new Failure.Rejected(id(), Duration.ofMillis(options().retryAfterMillis()));
-    }
-
-    /// The runtime with which tasks spawn calls.
-    DistributedRuntime runtime() {
-        return runtime;
-    }
-
-    // ---- calls that this node spawns
 
     Dispatcher dispatcher() {
         return dispatcher;
     }
 
-    NodeHealth health() {
-        return health;
-    }
-
-    Balancing balancing() {
-        return balancing;
-    }
-
-    SuspectCalls suspects() {
-        return suspects;
-    }
-
-    FutureWaits futureWaits() {
-        return futureWaits;
-    }
-
-    List<String> logContextKeys() {
-        return logContextKeys;
-    }
-
-    void logContextKeys(List<String> keys) {
-        logContextKeys = keys;
-    }
-
-    Peers peers() {
-        return peers;
-    }
-
-    TaskCheckpointSink checkpointSink() {
-        return checkpointSink;
-    }
-
-    void keepCheckpointsIn(TaskCheckpointSink sink) {
-        checkpointSink = sink;
-    }
-
-    // ---- used by both
-
-    Transport transport() {
-        return spec.transport();
-    }
-
-    /// The codec of the class path, and of connections.
-    ValueCodec values() {
-        return classPath.values();
-    }
-
-    Channels channels() {
-        return channels;
-    }
-
-    Gossip gossip() {
-        return gossip;
-    }
-
-    NodeServices services() {
-        return services;
+    UnsentCalls unsent() {
+        return unsent;
     }
 
     Fencing fencing() {
@@ -295,19 +96,15 @@ final class NodeParts {
         return departure;
     }
 
-    NodeEvents events() {
-        return events;
+    LibraryUnitHost unitHost() {
+        return unitHost;
     }
 
-    Timers timers() {
-        return timers;
+    LibraryCallHost callHost() {
+        return callHost;
     }
 
-    CoarseClock clock() {
-        return clock;
-    }
-
-    Agreements agreements() {
-        return agreements;
+    Routing routing() {
+        return peers.routing();
     }
 }

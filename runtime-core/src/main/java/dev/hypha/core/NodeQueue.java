@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
 /// The lock and the clock of a node's [CallQueue], and the way around it for quick calls. Thread-safe.
-final class NodeQueue {
+final class NodeQueue implements ExecutionHost.Grants {
     /// A slot can become free without a change of the queue, so [#awaitRoom] also looks by itself.
     private static final long ROOM_LOOK_MILLIS = 10;
 
@@ -86,7 +86,8 @@ final class NodeQueue {
         perform();
     }
 
-    void advance() {
+    @Override
+    public void advance() {
         synchronized (this) {
             ErrorGuard.untilMemory(advancing);
         }
@@ -199,7 +200,8 @@ final class NodeQueue {
 
     /// Passes the processor and the turn of a call on, because its function has returned. If many short calls follow,
     /// the next one starts only at [#leave], when the carrier of this one is free for it.
-    void functionEnded(Execution call) {
+    @Override
+    public void functionEnded(Execution call) {
         synchronized (this) {
             if (call.ticket instanceof Ticket<Execution> ticket) {
                 call.manyFollow = queue.functionEnded(ticket, System.nanoTime());
@@ -216,7 +218,8 @@ final class NodeQueue {
     }
 
     /// Frees all that a call holds, except for its slot.
-    void leave(Execution call) {
+    @Override
+    public void leave(Execution call) {
         synchronized (this) {
             drop(call);
             ErrorGuard.untilMemory(advancing);
@@ -231,7 +234,8 @@ final class NodeQueue {
         }
     }
 
-    void giveSlotBack() {
+    @Override
+    public void giveSlotBack() {
         if (slots.giveBack()) {
             advance();
         }

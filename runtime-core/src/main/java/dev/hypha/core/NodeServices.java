@@ -4,6 +4,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.BridgeLookup;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitLoader;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.security.Identity;
@@ -34,8 +35,8 @@ public final class NodeServices {
         BridgeLookup.install(runtime -> of(runtime).bridge);
     }
 
-    private final NodeParts node;
-    private final LibraryBridge bridge;
+    private final NodeBase node;
+    private final NodeBridge bridge;
     private final ServiceMetrics metrics = new ServiceMetrics();
     private final Map<Connection, MessagePipe> pipes = new ConcurrentHashMap<>();
     private final Map<NodeId, List<MessagePipe>> pipesByPeer = new ConcurrentHashMap<>();
@@ -74,9 +75,9 @@ public final class NodeServices {
         }
     }
 
-    NodeServices(NodeParts node) {
+    NodeServices(NodeBase node, NodeBridge bridge) {
         this.node = node;
-        this.bridge = new LibraryBridge(node);
+        this.bridge = bridge;
         OldJackson.warnOnce();
     }
 
@@ -119,7 +120,7 @@ public final class NodeServices {
     public NodeService get(String name) {
         return find(name.hashCode())
                 .orElseThrow(() -> new IllegalStateException(
-                        node.departure().isClosed()
+                        node.status().isClosed()
                                 ? "HYP-RUN-001 the runtime of node " + node.id() + " is closed"
                                 : "HYP-CONF-004 the configuration has a section '" + name
                                         + "', but its artifact is not on the class path; add dev.hypha:" + name));

@@ -2,42 +2,27 @@ package dev.hypha.core;
 
 import dev.hypha.Call;
 import dev.hypha.Failure;
-import dev.hypha.codec.CatalogueSet;
-import dev.hypha.codec.ForyCodec;
-import dev.hypha.core.internal.bridge.InstalledUnit;
 import dev.hypha.core.internal.bridge.UnitHost;
-import dev.hypha.core.internal.bridge.UnitLoader;
-import dev.hypha.core.internal.bridge.UnitOffer;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.code.UnitOffers;
-import dev.hypha.core.internal.frames.UnitFrame;
-import dev.hypha.core.internal.support.Once;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.NodeSetup;
 import dev.hypha.spi.ValueCodec;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The units of one node: those that it has installed, and the versions that it offers to its callers. Thread safe.
-final class NodeUnits implements UnitHost {
+final class NodeUnits {
 
     static final String NO_FUNCTION = "HYP-UNIT-002";
 
-    private static final Duration PAUSE = Duration.ofMillis(20);
-
-    private final NodeParts node;
+    private final NodeBase node;
     private final Unit classPath;
-    private final Map<Class<?>, Object> bindings;
     private final Map<String, Unit> installed = new ConcurrentHashMap<>();
     private final Map<String, Map<String, String>> settingsByVersion = new ConcurrentHashMap<>();
     private final UnitOffers offers = new UnitOffers(true);
@@ -47,10 +32,9 @@ final class NodeUnits implements UnitHost {
 
     private record Route(ClassLoader program, String version) {}
 
-    NodeUnits(NodeParts node, Unit classPath, Map<Class<?>, Object> bindings) {
+    NodeUnits(NodeBase node, Unit classPath) {
         this.node = node;
         this.classPath = classPath;
-        this.bindings = bindings;
     }
 
     UnitOffers offers() {
@@ -72,30 +56,13 @@ final class NodeUnits implements UnitHost {
         return unit == null ? classPath : unit;
     }
 
-    /// The unit whose code runs on this thread, or has started it.
-    Unit ofThisThread() {
-        @Nullable Unit unit = Unit.of(Thread.currentThread().getContextClassLoader());
-        return unit != null ? unit : installed.isEmpty() || Execution.currentOrNull() != null ? classPath : onStack();
-    }
-
-    /// A thread of the common pool has the loader of the JVM, whoever uses it.
-    private Unit onStack() {
-        return StackWalker.getInstance(
-                        Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_HIDDEN_FRAMES))
-                .walk(frames -> frames.flatMap(each -> Stream.ofNullable(
-                                Unit.of(each.getDeclaringClass().getClassLoader())))
-                        .findFirst())
-                .orElse(classPath);
-    }
-
     // ---- calls
 
     ValueCodec codecOf(Call<?> call) {
         return of(call.function()).values();
     }
 
-    @Override
-    public void route(ClassLoader program, String version) {
+    void route(ClassLoader program, String version) {
         route = new Route(program, version);
     }
 
@@ -107,11 +74,6 @@ final class NodeUnits implements UnitHost {
                         && known.program.equals(call.function().getClass().getClassLoader())
                 ? call.in(known.version)
                 : call;
-    }
-
-    @Override
-    public boolean runsOnThisThread(String version) {
-        return ofThisThread().equals(installed.get(version));
     }
 
     /// Counts a call as a user of a version, or begins to load that.
@@ -157,147 +119,49 @@ final class NodeUnits implements UnitHost {
                 false);
     }
 
-    // ---- offers
+    // ---- loading
 
-    /// Sends all offers to a new caller.
-    synchronized void tell(CalleeSession session) {
-        offers.all().forEach(offer -> session.tell(new UnitFrame.Offered(offer)));
-        if (offers.isComplete()) {
-            session.tell(new UnitFrame.Complete());
-        }
-    }
-
-    private void change(UnitFrame change) {
-        synchronized (this) {
-            offers.apply(change);
-            node.executions().tell(change);
-        }
-        node.peers().changed();
-    }
-
-    @Override
-    public void starting(Consumer<String> loading) {
+    /// Sets what loads a version that is offered, but not installed.
+    void loadWith(Consumer<String> loading) {
         load = loading;
         offers.expectMore();
     }
 
-    @Override
-    public void started() {
-        change(new UnitFrame.Complete());
-    }
-
-    @Override
-    public void offer(UnitOffer offer) {
-        if (!offer.equals(offers.find(offer.version()))) {
-            change(new UnitFrame.Offered(offer));
-        }
-    }
-
-    @Override
-    public void withdraw(String version) {
-        change(new UnitFrame.Withdrawn(version));
-    }
-
-    // ---- loading
-
-    @Override
-    public InstalledUnit install(
-            String version, CatalogueSet catalogues, Map<Class<?>, Object> objects, ClassLoader classes) {
-        ForyCodec values = ForyCodec.forUnloadable(catalogues, classes);
-        BoundFunctions functions = classPath.functions().ofUnit(catalogues.functions(), objects);
-        Unit unit = new Unit(version, catalogues, functions, values, values.renewing(), classes);
-        unit.whenUninstalled(() -> installed.remove(version, unit));
-        if (classes instanceof UnitLoader loader) {
-            loader.belongsTo(unit);
-            unit.whenUninstalled(() -> node.health().forget(catalogues.functions()));
-            unit.whenUninstalled(ForyCodec::forgetClasses);
-        }
-        installed.put(version, unit);
-        return unit;
-    }
-
-    @Override
-    public Setups setUp(String version, List<NodeSetup> setups, Map<String, String> deployed) {
+    UnitHost.Setups setUp(String version, List<NodeSetup> setups, Map<String, String> deployed) {
         Map<String, String> all = new HashMap<>(deployed);
         all.putAll(settings);
         PreparedNode prepared = PreparedNode.ofUnit(version, setups, node.id().name(), all);
         settingsByVersion.put(version, Map.copyOf(all));
-        return new Setups(prepared.bindings(), () -> {
+        return new UnitHost.Setups(prepared.bindings(), () -> {
             settingsByVersion.remove(version);
             prepared.close();
         });
     }
 
-    @Override
-    public <T> Optional<T> bound(Class<T> type) {
-        return Optional.ofNullable(type.cast(bindings.get(type)));
+    void add(Unit unit) {
+        installed.put(unit.version(), unit);
     }
 
-    // ---- other libraries
-
-    @Override
-    public String versionOf(String unit) throws InterruptedException {
-        long until = System.nanoTime() + node.options().placementTimeout().toNanos();
-        Destinations destinations = node.peers().destinations();
-        while (true) {
-            UnitView view = destinations.units();
-            String version = view.versionOf(unit);
-            if (view.isOffered(version)) {
-                return version;
-            } else if (!view.mayChangeSoon() || System.nanoTime() - until >= 0) {
-                throw new IllegalStateException(UnitOffers.MISSING + " " + view.whyNowhere(version));
-            }
-            Thread.sleep(PAUSE);
-        }
+    void remove(Unit unit) {
+        installed.remove(unit.version(), unit);
     }
 
-    @Override
-    public Optional<InstalledUnit> ifLoaded(String unit) {
-        String version = node.peers().destinations().units().versionOf(unit);
+    boolean isEmpty() {
+        return installed.isEmpty();
+    }
+
+    @Nullable
+    Unit find(String version) {
+        return installed.get(version);
+    }
+
+    /// Returns an offered version if it is installed, and otherwise begins to load it.
+    @Nullable
+    Unit findOrLoad(String version) {
         @Nullable Unit loaded = offers.has(version) ? installed.get(version) : null;
         if (loaded == null && offers.has(version)) {
             load.accept(version);
         }
-        return Optional.ofNullable(loaded);
-    }
-
-    private Unit await(String unit) throws InterruptedException {
-        String version = versionOf(unit);
-        while (true) {
-            boolean isComplete = offers.isComplete();
-            @Nullable Unit entered = enter(version);
-            if (entered != null) {
-                return entered;
-            } else if ((isComplete && !offers.has(version)) || node.departure().isClosed()) {
-                throw new IllegalStateException(UnitOffers.MISSING + " node " + node.id() + " " + offers.whyNot(version)
-                        + "; select workers that 'hypha unit describe " + version + "' lists");
-            }
-            Thread.sleep(PAUSE);
-        }
-    }
-
-    @Override
-    public Use use(String unit) throws InterruptedException {
-        Unit entered = await(unit);
-        Runnable leaving = new Once(entered::leave);
-        return new Use() {
-            @Override
-            public InstalledUnit unit() {
-                return entered;
-            }
-
-            @Override
-            public void close() {
-                leaving.run();
-            }
-        };
-    }
-
-    @Override
-    public InstalledUnit useInTask(String unit) throws InterruptedException {
-        Execution task = Objects.requireNonNull(Execution.currentOrNull(), "a call runs on this thread");
-        Unit entered = await(unit);
-        task.family().uses(entered);
-        return entered;
+        return loaded;
     }
 }

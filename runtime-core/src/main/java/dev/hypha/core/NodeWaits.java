@@ -16,11 +16,13 @@ final class NodeWaits {
     /// About one minute.
     private static final int CHILD_CAPACITY_WAITS_MAX = 55;
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Destinations destinations;
     private final WorkerWaits workers;
 
-    NodeWaits(NodeParts node) {
+    NodeWaits(NodeBase node, Destinations destinations) {
         this.node = node;
+        this.destinations = destinations;
         this.workers = new WorkerWaits(node.id(), node.options().placementTimeout());
     }
 
@@ -41,7 +43,7 @@ final class NodeWaits {
         long nanos = nanosLeft(call);
         return nanos > 0
                 ? Optional.of(new WaitReason.ExpectedNode(view, nanos))
-                : workers.reasonToWait(call, node.peers().destinations().unplaced(call.call()), view);
+                : workers.reasonToWait(call, destinations.unplaced(call.call()), view);
     }
 
     /// A call of a draining or lost node waits for another node, or for the return of that one.
@@ -60,7 +62,7 @@ final class NodeWaits {
     }
 
     private long nanosLeft(SpawnedCall<?> call) {
-        Duration drain = node.peers().destinations().drainAhead(call.call());
+        Duration drain = destinations.drainAhead(call.call());
         return call.extras().search().startOrContinueWait(node.options().placementTimeout(), drain);
     }
 

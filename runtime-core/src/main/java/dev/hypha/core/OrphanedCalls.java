@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.PeerInfo;
@@ -31,7 +32,9 @@ final class OrphanedCalls {
         END
     }
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Executions executions;
+    private final Voting voting;
     private final PeerInfo caller;
     private final List<RemoteExecution> waiting = new ArrayList<>();
     private Verdict verdict = Verdict.NONE;
@@ -40,21 +43,23 @@ final class OrphanedCalls {
     /// Whether the caller was only declared dead, and so may return and send its calls again.
     private volatile boolean mayReturn;
 
-    OrphanedCalls(NodeParts node, PeerInfo caller) {
+    OrphanedCalls(NodeBase node, Executions executions, Voting voting, PeerInfo caller) {
         this.node = node;
+        this.executions = executions;
+        this.voting = voting;
         this.caller = caller;
     }
 
     /// Takes a call out of its queue, if it waits in one.
     void add(RemoteExecution execution) {
-        if (execution.adopted || !node.executions().admission().suspend(execution)) {
+        if (execution.adopted || !executions.admission().suspend(execution)) {
             return;
         }
 
         Verdict known;
         synchronized (this) {
             // libraries start their tasks again themselves
-            known = FunctionInfo.isInternal(execution.function().name()) ? Verdict.END : verdict;
+            known = FunctionNames.isInternal(execution.function().name()) ? Verdict.END : verdict;
             if (known == Verdict.NONE) {
                 waiting.add(execution);
                 if (!timed) {
@@ -70,7 +75,7 @@ final class OrphanedCalls {
 
     void closed(CloseReason reason) {
         switch (reason.kind()) {
-            case REMOTE -> decide(node.departure().isClosed() ? Verdict.END : Verdict.RUN_ALL);
+            case REMOTE -> decide(node.status().isClosed() ? Verdict.END : Verdict.RUN_ALL);
             case LOCAL, DECLARED_DEAD, NOT_AUTHENTICATED -> decide(Verdict.END);
             default -> {} // the caller may be alive
         }
@@ -124,11 +129,9 @@ final class OrphanedCalls {
         if (known == Verdict.RUN_ALL || known == Verdict.ASK || (known == Verdict.RUN_IDEMPOTENT && isIdempotent)) {
             execution.adopted = true;
             if (mayReturn) {
-                node.executions()
-                        .replayWindow(caller.hello())
-                        .keep(execution.id().sequence());
+                executions.replayWindow(caller.hello()).keep(execution.id().sequence());
             }
-            node.executions().admission().admitAgain(execution);
+            executions.admission().admitAgain(execution);
         } else {
             Endings.fail(
                     execution,
@@ -156,7 +159,7 @@ final class OrphanedCalls {
     }
 
     private void askWitnesses() {
-        boolean allowed = node.peers().witnesses().allowAdopting(caller.hello());
+        boolean allowed = voting.allowAdopting(caller.hello());
         replace(Verdict.ASK, allowed ? Verdict.RUN_ALL : Verdict.RUN_IDEMPOTENT);
     }
 }

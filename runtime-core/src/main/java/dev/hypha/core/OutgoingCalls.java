@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 final class OutgoingCalls {
     private static final VarHandle ENDED_CALLS = Fields.handle(MethodHandles.lookup(), "endedCalls", long.class);
 
-    private final NodeParts node;
+    private final Routing routing;
     private final CallerLink link;
     private final Connection connection;
     private final HeldBack heldBack;
@@ -71,12 +71,12 @@ final class OutgoingCalls {
     /// The credit of the outcomes of the present read, which is returned in one step.
     private long bytesRead;
 
-    OutgoingCalls(NodeParts node, CallerLink link) {
-        this.node = node;
+    OutgoingCalls(Routing routing, CallerLink link) {
+        this.routing = routing;
         this.link = link;
         this.connection = link.connection();
         this.heldBack = new HeldBack(ManagedConnection.of(connection));
-        this.results = new IncomingResults(node, link.peerId());
+        this.results = new IncomingResults(routing.health(), link.peerId());
     }
 
     IdRing<SpawnedCall<?>> calls() {
@@ -245,7 +245,7 @@ final class OutgoingCalls {
         boolean returnsConsent = (flags & (ControlFlags.QUEUED_FOR_PROCESSOR | ControlFlags.QUEUED_AGAIN)) != 0;
         if (call.wins(returnsConsent ? Event.QUEUE_AGAIN : Event.QUEUE, link)
                 || CallerState.phase(call.state()) == CallerState.Phase.QUEUED) {
-            node.balancing().queued(call, link, (flags & ControlFlags.QUEUED_FOR_PROCESSOR) == 0);
+            routing.balancing().queued(call, link, (flags & ControlFlags.QUEUED_FOR_PROCESSOR) == 0);
         }
     }
 
@@ -282,7 +282,7 @@ final class OutgoingCalls {
             return;
         }
         if (call != null && starts) {
-            node.balancing().stopsWaiting(call);
+            routing.balancing().stopsWaiting(call);
             consents.add(new ControlFrame(FrameType.PROCEED, 0, id));
         } else {
             boolean isTakenBack = call != null && CallerState.phase(call.state()) == CallerState.Phase.TAKEN_BACK;
@@ -372,7 +372,7 @@ final class OutgoingCalls {
     /// Ends the attempts of all calls. No thread writes or reads any more, so none changes from queued to started.
     void onClosed(CloseReason reason) {
         for (SpawnedCall<?> call : calls.all()) {
-            if (!call.isDetached() || call.isDone() || !node.peers().undecided().takes(call, link, reason)) {
+            if (!call.isDetached() || call.isDone() || !routing.undecided().takes(call, link, reason)) {
                 call.attemptFailed(link.unanswered(call, reason), link);
             }
         }

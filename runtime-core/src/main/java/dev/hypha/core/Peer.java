@@ -37,7 +37,9 @@ final class Peer implements AutoCloseable {
     /// without another attempt.
     private static final Duration PARTING_PAUSE = Duration.ofSeconds(1);
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Routing routing;
+    private final Runnable whenSelf;
     private final Endpoint endpoint;
     private final Set<CallerLink> links = ConcurrentHashMap.newKeySet();
     private volatile @Nullable CallerLink link;
@@ -59,8 +61,11 @@ final class Peer implements AutoCloseable {
     /// When the other side accepted the connection whose handshake is not finished yet; null if there is none.
     private volatile @Nullable Long reachedNanos;
 
-    Peer(NodeParts node, Endpoint endpoint) {
+    /// @param whenSelf runs if the endpoint turns out to be this node's own
+    Peer(NodeBase node, Routing routing, Runnable whenSelf, Endpoint endpoint) {
         this.node = node;
+        this.routing = routing;
+        this.whenSelf = whenSelf;
         this.endpoint = endpoint;
     }
 
@@ -84,7 +89,7 @@ final class Peer implements AutoCloseable {
             } catch (TransportException e) {
                 if (e.code() == TransportException.Code.SELF) {
                     LOG.debug("node {} is at {} itself and skips it", node.id(), endpoint);
-                    node.peers().remove(endpoint);
+                    whenSelf.run();
                     return;
                 }
                 String error = String.valueOf(e.getMessage());
@@ -136,7 +141,7 @@ final class Peer implements AutoCloseable {
         if (closed && !line.link().isRetired()) {
             retire(line.link(), unwanted()); // calls may have been sent over it before this thread continued
         }
-        node.peers().changed();
+        routing.destinations().changed();
         return line;
     }
 
@@ -181,7 +186,7 @@ final class Peer implements AutoCloseable {
             refused = false;
             turnedAway = false;
             reachedNanos = null;
-            CallerLink opening = new CallerLink(node, opened, this);
+            CallerLink opening = new CallerLink(node, routing, opened, this);
             own = opening;
             node.agreements().offer(opened);
             lastHello = opened.peer().hello();
@@ -233,7 +238,7 @@ final class Peer implements AutoCloseable {
                 }
             }
             news.release();
-            node.peers().changed();
+            routing.destinations().changed();
         }
     }
 

@@ -21,20 +21,18 @@ import org.jspecify.annotations.Nullable;
 /// The other nodes to which this one keeps connections, and what membership has reported about them. The
 /// [Destinations] contain those that can receive calls.
 public final class Peers {
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Executions executions;
     private final Map<Endpoint, Peer> peers = new ConcurrentHashMap<>();
     /// Removed nodes that may still have unfinished calls.
     private final Set<Peer> retired = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, Verdict> verdicts = new ConcurrentHashMap<>();
-    private final Destinations destinations;
-    private final Witnesses witnesses;
-    private final UndecidedCalls undecided;
+    private final Routing routing;
 
-    Peers(NodeParts node) {
+    Peers(NodeBase node, Executions executions) {
         this.node = node;
-        this.destinations = new Destinations(node, this::current);
-        this.witnesses = new Witnesses(destinations);
-        this.undecided = new UndecidedCalls(node);
+        this.executions = executions;
+        this.routing = Routing.of(node, this::current, this::linkList);
     }
 
     /// Connects to a node, and connects again whenever the connection is lost, until the node is removed. Adding
@@ -42,7 +40,7 @@ public final class Peers {
     ///
     /// @param endpoint where the node accepts connections
     public void add(Endpoint endpoint) {
-        Peer peer = peers.computeIfAbsent(endpoint, _ -> new Peer(node, endpoint));
+        Peer peer = peers.computeIfAbsent(endpoint, _ -> new Peer(node, routing, () -> remove(endpoint), endpoint));
         changed();
         peer.start();
     }
@@ -161,14 +159,16 @@ public final class Peers {
     List<NodeInfo> nodesWithAmounts() {
         return Stream.concat(
                         Stream.of(NodeAmounts.shownIn(node.self(), node.hello().labels())),
-                        destinations.all().stream().map(Destination::info).filter(info -> !info.local()))
+                        routing.destinations().all().stream()
+                                .map(Destination::info)
+                                .filter(info -> !info.local()))
                 .sorted(Comparator.comparing(NodeInfo::id))
                 .toList();
     }
 
     /// Updates the destinations after a change of the nodes, and lets the calls that wait for a node try again.
     void changed() {
-        destinations.changed();
+        routing.destinations().changed();
     }
 
     /// Creates the destinations from all nodes. A node with several endpoints becomes one destination.
@@ -185,7 +185,7 @@ public final class Peers {
                 false,
                 node.functions().abilities(),
                 node.units().offers(),
-                node.executions()));
+                executions));
         all.sort(Comparator.comparing((Destination each) -> each.info().id()));
         return all;
     }
@@ -198,27 +198,11 @@ public final class Peers {
             link = null; // it has connected again, but membership has not reported it as alive
         }
         UnitOffers units = link == null ? UnitOffers.UNKNOWN : link.callee().units();
-        return new Destination(peer.info(link), link, verdict != null, peer.abilities(link), units, node.executions());
+        return new Destination(peer.info(link), link, verdict != null, peer.abilities(link), units, executions);
     }
 
-    Witnesses witnesses() {
-        return witnesses;
-    }
-
-    UndecidedCalls undecided() {
-        return undecided;
-    }
-
-    /// The nodes that can receive calls at present.
-    Destinations destinations() {
-        return destinations;
-    }
-
-    /// The link to a node, if it is connected.
-    @Nullable
-    CallerLink linkTo(NodeId id) {
-        @Nullable Destination found = destinations.find(id);
-        return found == null ? null : found.link;
+    Routing routing() {
+        return routing;
     }
 
     /// The unfinished calls at other nodes.
@@ -245,9 +229,9 @@ public final class Peers {
             verdicts.put(id, new Verdict(true, link.incarnation())); // the last link is the one in use
             link.giveUp(why);
         });
-        node.health().forget(id);
-        undecided.declaredDead(id);
-        node.executions().callersDead(hello -> hello.node().equals(id), why);
+        routing.health().forget(id);
+        routing.undecided().declaredDead(id);
+        executions.callersDead(hello -> hello.node().equals(id), why);
         changed();
     }
 
@@ -255,8 +239,8 @@ public final class Peers {
     ///
     /// @param id the node
     public void killed(NodeId id) {
-        undecided.killed(id);
-        node.executions().callerKilled(id);
+        routing.undecided().killed(id);
+        executions.callerKilled(id);
     }
 
     /// Reports that a node was restarted. Its former process may hang with open connections; these are closed,
@@ -268,8 +252,8 @@ public final class Peers {
     public void restarted(NodeId id, long formerStartedAtMillis) {
         CloseReason why = new CloseReason(CloseReason.Kind.DECLARED_DEAD, id + " was started again");
         links().filter(link -> link.leadsTo(id, formerStartedAtMillis)).forEach(link -> link.giveUp(why));
-        node.health().forget(id);
-        node.executions().callersDead(hello -> hello.isProcess(id, formerStartedAtMillis), why);
+        routing.health().forget(id);
+        executions.callersDead(hello -> hello.isProcess(id, formerStartedAtMillis), why);
         alive(id);
         changed();
     }

@@ -15,9 +15,9 @@ final class PendingCalls {
     ///
     /// @return false if it has ended, for example because the node is closed
     boolean add(SpawnedCall<?> call, WaitReason reason) {
-        call.extras().waits().begin(reason, call.node.clock().millis());
+        call.extras().waits().begin(reason, call.node().clock().millis());
         calls.add(call);
-        if (call.node.departure().isClosed()) {
+        if (call.node().status().isClosed()) {
             call.nodeClosed();
         }
         if (call.isDone()) {
@@ -47,6 +47,6 @@ final class PendingCalls {
     /// How long a call has been pending.
     static long millisOf(SpawnedCall<?> call) {
         return CoarseClock.between(
-                call.known().waits().sinceMillis(), call.node.clock().millis());
+                call.known().waits().sinceMillis(), call.node().clock().millis());
     }
 }

@@ -26,7 +26,7 @@ final class PooledInvocation {
     private PooledInvocation(Execution call) {
         this.call = call;
 
-        this.uncount = call.node.executions().processors().countDelegation(call.profile());
+        this.uncount = call.host.load().countDelegation(call.profile());
     }
 
     /// Hands a call to a pooled thread, unless it has to wait. Does not block.
@@ -34,8 +34,8 @@ final class PooledInvocation {
         PooledInvocation invocation = new PooledInvocation(call);
         boolean isHandedOver = false;
         try {
-            if (call.node.executions().admission().confirm(call)) {
-                call.node.pools().borrow(call).execute(invocation.invoking);
+            if (call.host.admission().confirm(call)) {
+                call.host.pools().borrow(call).execute(invocation.invoking);
                 isHandedOver = true;
             }
         } finally {
@@ -63,7 +63,7 @@ final class PooledInvocation {
                 Sampling.makeRoom(call);
                 endsHere = call.manyFollow && Invocation.isResult(returned) && call.canReportAtOnce();
                 if (call.manyFollow && !endsHere) {
-                    call.node.executions().queue().advance();
+                    call.host.grants().advance();
                 }
             }
         } catch (RuntimeException | Error e) {

@@ -55,13 +55,12 @@ public record ProcessorLoad(int processors, Duration waitingWork, boolean stuck,
         return functions.values().stream().reduce(Calls.NONE, Calls::plus);
     }
 
-    static ProcessorLoad of(NodeParts node, Predicate<Execution> counted) {
-        Executions executions = node.executions();
+    static ProcessorLoad of(Executions executions, UnsentCalls unsent, Predicate<Execution> counted) {
         Processors processors = executions.processors();
         Map<String, Calls> functions = new HashMap<>();
         for (Execution each : executions.all()) {
             if (each.isListed() && !each.hasEnded() && counted.test(each)) {
-                ProcessorUse.of(each)
+                ProcessorUse.of(each, executions.queue())
                         .ifPresent(use -> functions.merge(each.function().name(), Calls.one(use), Calls::plus));
             }
         }
@@ -69,6 +68,6 @@ public record ProcessorLoad(int processors, Duration waitingWork, boolean stuck,
         processors.abandoned().stream()
                 .filter(counted)
                 .forEach(each -> functions.merge(each.function().name(), new Calls(0, 0, 0, 1), Calls::plus));
-        return new ProcessorLoad(processors.count(), node.dispatcher().unsent().waitingWork(), stuck, functions);
+        return new ProcessorLoad(processors.count(), unsent.waitingWork(), stuck, functions);
     }
 }

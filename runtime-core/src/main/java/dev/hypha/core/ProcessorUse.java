@@ -13,13 +13,9 @@ public enum ProcessorUse {
     /// Its function has not begun, because other calls have the node's processors.
     WAITS_FOR_PROCESSOR;
 
-    static Optional<ProcessorUse> of(Execution execution) {
+    static Optional<ProcessorUse> of(Execution execution, NodeQueue queue) {
         if (!execution.isStarted()) {
-            return execution
-                    .node
-                    .executions()
-                    .queue()
-                    .obstacleOf(execution)
+            return queue.obstacleOf(execution)
                     .filter(Obstacle.PROCESSOR::equals)
                     .map(_ -> WAITS_FOR_PROCESSOR);
         }

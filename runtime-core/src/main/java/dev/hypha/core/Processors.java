@@ -14,13 +14,14 @@ import java.util.function.ToLongFunction;
 
 /// Watches how the calls of a node use its processors and its heap, and tells its [NodeQueue] and the [Carriers].
 /// Thread-safe.
-final class Processors {
+final class Processors implements ExecutionHost.LoadListener {
     private static final long EARLY_SAMPLE_MILLIS = 2;
 
     /// More calls than this compute only if they began before the node knew it. They get carriers in steps.
     private static final int CARRIERS_PER_PROCESSOR_MAX = 4;
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Executions executions;
     private final int count;
     private final ComputingSearch search;
     private final StuckWatch stuck;
@@ -33,18 +34,19 @@ final class Processors {
     private int carriers;
     private int computing;
 
-    Processors(NodeParts node, Map<String, Long> resources) {
+    Processors(NodeBase node, Executions executions, Map<String, Long> resources) {
         this.node = node;
+        this.executions = executions;
         int set = Needs.of(resources).processors();
         this.count = set > 0 ? set : Runtime.getRuntime().availableProcessors();
-        this.readings = new LimitReadings(node, count);
-        this.search = new ComputingSearch(node);
-        this.stuck = new StuckWatch(node, count);
-        this.heap = new FullHeap(node);
+        this.readings = new LimitReadings(executions, count);
+        this.search = new ComputingSearch(executions);
+        this.stuck = new StuckWatch(node.id(), executions::tellStuck, count);
+        this.heap = new FullHeap(node.id(), executions);
     }
 
     private NodeQueue queue() {
-        return node.executions().queue();
+        return executions.queue();
     }
 
     /// Called under the lock of the queue.
@@ -64,7 +66,8 @@ final class Processors {
     }
 
     /// Keeps counting a call whose function has not stopped.
-    void abandoned(Execution call) {
+    @Override
+    public void abandoned(Execution call) {
         queue().endTurn(call);
         queue().change((queue, now) -> watch(queue, call, now, now).ifPresent(queue.processors()::abandon));
     }
@@ -80,7 +83,8 @@ final class Processors {
     /// Records that a call hands its work to another thread, which libraries do only for work that computes.
     ///
     /// @return ends that
-    Runnable countDelegation(FunctionProfile function) {
+    @Override
+    public Runnable countDelegation(FunctionProfile function) {
         if (!function.computes()) {
             queue().change((_, _) -> function.expectComputing());
         }
@@ -88,9 +92,10 @@ final class Processors {
     }
 
     /// Lowers the number of calls that run at once, because one has found the heap full.
-    void heapWasFull(Execution failed) {
+    @Override
+    public void heapWasFull(Execution failed) {
         if (!failed.sawFullHeap) {
-            ErrorGuard.untilMemory(node.pools()::heapWasFull);
+            ErrorGuard.untilMemory(failed.host.pools()::heapWasFull);
         }
         queue().change((queue, now) -> heap.halve(failed, queue.limits(), now));
     }
@@ -148,8 +153,9 @@ final class Processors {
         return stuck.abandoned();
     }
 
-    StuckWatch stuckWatch() {
-        return stuck;
+    @Override
+    public void threw(Throwable thrown) {
+        stuck.callThrew(thrown);
     }
 
     /// Whether abandoned calls hold all processors, or a class is unusable.

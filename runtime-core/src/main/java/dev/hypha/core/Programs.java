@@ -33,7 +33,7 @@ final class Programs {
             running.remove(call);
         };
         if (call.family().atEnd(end) && !call.hasEnded()) {
-            lookAfter(FIRST_LOOK_MILLIS, fresh, call.node.timers());
+            lookAfter(FIRST_LOOK_MILLIS, fresh, call.host.node().timers());
         } else {
             end.run();
         }

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.NodeId;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
@@ -21,7 +22,9 @@ import org.slf4j.Logger;
 final class QueueEffects implements Effects<Execution> {
     private static final Logger LOG = NodeLog.of(QueueEffects.class);
 
-    private final NodeParts node;
+    private final NodeId node;
+    private final Executions executions;
+    private final Executions.Listener listener;
     private final Queue<Runnable> due = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean performing = new AtomicBoolean();
     private final ErrorGuard guard = new ErrorGuard("the start of calls");
@@ -31,17 +34,17 @@ final class QueueEffects implements Effects<Execution> {
 
     private final Runnable flushing = this::flush;
 
-    QueueEffects(NodeParts node) {
+    QueueEffects(NodeId node, Executions executions, Executions.Listener listener) {
         this.node = node;
+        this.executions = executions;
+        this.listener = listener;
     }
 
     @Override
     public void start(Execution call) {
         Runnable start = () -> {
-            if (call instanceof LocalExecution here) {
-                node.balancing().stopsWaiting(here.spawned());
-            }
-            node.executions().admission().startThread(call);
+            call.reportDequeued();
+            executions.admission().startThread(call);
         };
         if (call.ticket instanceof Ticket<Execution> ticket
                 && ticket.hasResources()
@@ -59,8 +62,8 @@ final class QueueEffects implements Effects<Execution> {
         due.add(() -> {
             if (call instanceof RemoteExecution remote) {
                 consentOf(remote).reportQueued(remote, isFull);
-            } else if (call instanceof LocalExecution here) {
-                here.reportQueued(isFull);
+            } else {
+                call.reportQueued(isFull);
             }
         });
     }
@@ -68,8 +71,7 @@ final class QueueEffects implements Effects<Execution> {
     @Override
     public void ask(Execution call) {
         due.add(() -> {
-            if (call instanceof RemoteExecution remote
-                    && node.executions().admission().checkWaiting(call)) {
+            if (call instanceof RemoteExecution remote && executions.admission().checkWaiting(call)) {
                 consentOf(remote).ask(remote);
             }
         });
@@ -88,10 +90,7 @@ final class QueueEffects implements Effects<Execution> {
 
     @Override
     public void offerProcessor(Object caller) {
-        due.add(
-                caller instanceof StartConsent consent
-                        ? consent::offerProcessor
-                        : () -> node.balancing().idle(null));
+        due.add(caller instanceof StartConsent consent ? consent::offerProcessor : listener::processorIdle);
     }
 
     @Override
@@ -106,7 +105,7 @@ final class QueueEffects implements Effects<Execution> {
         due.add(() -> LOG.warn(
                 "HYP-RUN-022 node {} has held calls of {} back for seconds, and runs {} at once: {}. If more should run,"
                         + " declare their number with maxPerNode, or set slow-start: false",
-                node.id(),
+                node,
                 call.function().name(),
                 limit.calls(),
                 limit.reason()));

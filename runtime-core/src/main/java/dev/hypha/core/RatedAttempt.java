@@ -11,7 +11,7 @@ record RatedAttempt(SpawnedCall<?> call, int number) implements StartRate.Attemp
     /// Places the current attempt of a pending call when the rate allows it.
     static void await(SpawnedCall<?> call, StartRate rate) {
         if (rate.add(new RatedAttempt(call, call.attempt()))) {
-            turnAfter(0, rate, call.node.timers());
+            turnAfter(0, rate, call.node().timers());
         }
     }
 
@@ -35,6 +35,6 @@ record RatedAttempt(SpawnedCall<?> call, int number) implements StartRate.Attemp
 
     @Override
     public void place() {
-        call.node.dispatcher().wake(call);
+        call.wake();
     }
 }

@@ -11,19 +11,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The [RelayedCall] of an [Execution].
 record Relay(Execution task) implements RelayedCall {
     Relay {
         task.family().worker = Optional::empty; // it counts as computing while its thread waits
-    }
-
-    /// The frames of a call's function, whether that runs on its thread or in another process.
-    static List<StackTraceElement> stackOf(Execution call, Thread thread) {
-        @Nullable Family members = call.familyOrNull();
-        @Nullable List<StackTraceElement> relayed = members == null ? null : members.relayedStack;
-        return relayed != null ? relayed : Invocation.FRAMES.ofFunction(thread.getStackTrace());
     }
 
     @Override
@@ -32,8 +24,8 @@ record Relay(Execution task) implements RelayedCall {
         return new Code(
                 unit.version(),
                 unit.catalogues(),
-                task.node.agreements().forSameClasses(unit),
-                task.node.units().settingsOf(unit));
+                task.host.node().agreements().forSameClasses(unit),
+                task.host.node().units().settingsOf(unit));
     }
 
     @Override
@@ -43,7 +35,7 @@ record Relay(Execution task) implements RelayedCall {
 
     @Override
     public Duration cancelGrace() {
-        return task.node.options().cancelGrace();
+        return task.host.node().options().cancelGrace();
     }
 
     @Override

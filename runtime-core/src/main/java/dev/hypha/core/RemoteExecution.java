@@ -88,7 +88,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
             SpawnOptions options,
             Object arguments,
             int credit) {
-        super(session.node(), unit);
+        super(session.owner().host(), unit, true);
         this.session = session;
         this.function = function;
         this.deadlineNanos = options.timeoutNanos() == 0
@@ -181,7 +181,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
             made.flush(); // another attempt may need it
         }
         if (why instanceof Failure.Moved) {
-            node.executions().moved();
+            session.owner().moved();
         }
         Endings.record(this, why);
         if (detached()
@@ -201,7 +201,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
                 && !replaced
                 && (why.mayHaveRun() || !session.orphans().isCallerBack())) {
             warned = true;
-            DetachedFailures.warn(node.id(), function, id(), name(), why);
+            DetachedFailures.warn(node(), function, id(), name(), why);
         }
     }
 
@@ -243,7 +243,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     /// before the call is admitted.
     void startDeadline() {
         if (deadlineNanos != 0) {
-            deadlineTimer = node.timers().afterNanos(deadlineNanos - System.nanoTime(), this::expire);
+            deadlineTimer = host.node().timers().afterNanos(deadlineNanos - System.nanoTime(), this::expire);
         }
     }
 
@@ -256,22 +256,24 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
             return takenBack();
         }
         // Nobody could take an adopted call back from a draining node.
-        return adopted ? node.fencing().refusal(function, false) : node.refusalToStart(function, false);
+        return adopted
+                ? host.node().status().fenceRefusal(function, false)
+                : host.node().refusalToStart(function, false);
     }
 
     /// Returns the call to its caller, now or when it reaches its next queue.
     void takeBack() {
         takenBack = true;
-        node.executions().admission().giveBack(this, takenBack());
+        session.owner().admission().giveBack(this, takenBack());
     }
 
     private Failure takenBack() {
-        return new Failure.NotStarted("it waited at " + node.id() + ", and another node has room");
+        return new Failure.NotStarted("it waited at " + node() + ", and another node has room");
     }
 
     @Override
     Caller queuedBy() {
-        return adopted ? node.executions().queue().own : session.consent.caller;
+        return adopted ? session.owner().queue().own : session.consent.caller;
     }
 
     StartConsent.Belief belief() {
@@ -318,7 +320,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
         }
         frame.offer(checkpoint);
         session.news().add(this);
-        if (node.departure().isDraining()) {
+        if (host.node().status().isDraining()) {
             boolean unusedMoved = moveIfPossible();
         }
     }
@@ -385,14 +387,9 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     }
 
     @Override
-    TaskDetails details() {
+    boolean hasCheckpoint() {
         @Nullable CheckpointFrame frame = checkpoints;
-        return TaskDetails.of(
-                this,
-                options.detached(),
-                Optional.empty(), // only its caller's node knows the parent
-                new TaskDetails.Checkpoints(
-                        frame != null && frame.restored() != null, frame != null && frame.isMade()));
+        return frame != null && frame.isMade();
     }
 
     @Override
@@ -419,10 +416,12 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
         return session;
     }
 
+    @Override
     boolean hasLostCaller() {
         return session.isClosed();
     }
 
+    @Override
     boolean detached() {
         return options.detached();
     }

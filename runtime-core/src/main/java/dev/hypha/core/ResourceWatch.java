@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.NodeId;
 import dev.hypha.core.internal.scheduling.CallQueue;
 import dev.hypha.core.internal.scheduling.Obstacle;
 import dev.hypha.spi.NeedResources;
@@ -21,7 +22,8 @@ final class ResourceWatch {
     /// checks without a change, a wait for a need is reported without proof.
     private static final int CHECKS_WITHOUT_PROOF = 30;
 
-    private final NodeParts node;
+    private final NodeId node;
+    private final NodeQueue queue;
     /// For how many checks each standstill has lasted.
     private Map<Standstill, Integer> checks = Map.of();
 
@@ -30,12 +32,13 @@ final class ResourceWatch {
     /// A resource whose holders all wait, and the next call that waits for it.
     private record Standstill(String resource, List<Execution> holders, Execution next) {}
 
-    ResourceWatch(NodeParts node) {
+    ResourceWatch(NodeId node, NodeQueue queue) {
         this.node = node;
+        this.queue = queue;
     }
 
     void look() {
-        NodeQueue queue = node.executions().queue();
+
         Map<String, Execution> nextInLine = new HashMap<>();
         for (CallQueue.Backlog<Execution> each : queue.read(CallQueue::backlogs)) {
             if (each.obstacle() == Obstacle.RESOURCES) {
@@ -82,7 +85,7 @@ final class ResourceWatch {
         LOG.warn(
                 "HYP-PLACE-004 node {}: {} {} waits for {}{}. A call keeps its resources while it"
                         + " waits; require the resource in the parent or in its children, not in both",
-                node.id(),
+                node,
                 next.function().name(),
                 next.id(),
                 NeedResources.isNeed(name)

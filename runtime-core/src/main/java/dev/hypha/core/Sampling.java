@@ -41,7 +41,7 @@ final class Sampling {
     static void makeRoom(Execution call) {
         endsOwnWork(call);
         if (call.ticket != null) { // before the outcome, which may bring the next call
-            call.node.executions().queue().functionEnded(call);
+            call.host.grants().functionEnded(call);
         }
     }
 
@@ -59,7 +59,7 @@ final class Sampling {
     }
 
     static Runnable delegate(Execution call, Supplier<Optional<Thread>> worker) {
-        Runnable uncount = call.node.executions().processors().countDelegation(call.profile());
+        Runnable uncount = call.host.load().countDelegation(call.profile());
         call.family().worker = worker;
         return () -> {
             call.family().worker = null;

@@ -14,7 +14,7 @@ final class SpawnCheckpoints {
 
     static void keep(SpawnedCall<?> call, Checkpoint checkpoint) {
         store(call, checkpoint);
-        call.node.events().report(self -> new RuntimeEvent.CheckpointKept(self, call.id(), checkpoint.size()));
+        call.node().events().report(self -> new RuntimeEvent.CheckpointKept(self, call.id(), checkpoint.size()));
         if (call.isDone()) { // it ended meanwhile, so the sink must forget this one too
             forget(call);
         }
@@ -22,7 +22,7 @@ final class SpawnCheckpoints {
 
     private static void store(SpawnedCall<?> call, Checkpoint checkpoint) {
         call.extras().checkpointed(checkpoint);
-        call.node.checkpointSink().keep(call.id(), call.call(), checkpoint.asBuffer());
+        call.node().checkpointSink().keep(call.id(), call.call(), checkpoint.asBuffer());
     }
 
     /// Drops the checkpoint of a call that has ended. If the end of the node has cut the call off, it stays in the
@@ -30,8 +30,8 @@ final class SpawnCheckpoints {
     /// so that a program can resume the call.
     static void forget(SpawnedCall<?> call) {
         call.extras().dropCheckpoint();
-        if (!call.node.departure().isCutOff() || call.failureNow() == null) {
-            call.node.checkpointSink().forget(call.id());
+        if (!call.node().status().isCutOff() || call.failureNow() == null) {
+            call.node().checkpointSink().forget(call.id());
         }
     }
 }

@@ -42,7 +42,9 @@ public record SpawnDetails(
                 call.id(),
                 call.call().function().name(),
                 Optional.ofNullable(call.target())
-                        .map(at -> at instanceof CallerLink link ? link.peerId() : call.node.id()),
+                        .map(at -> at instanceof CallerLink link
+                                ? link.peerId()
+                                : call.node().id()),
                 new Attempts(
                         more.history().attempt(),
                         call.call().options().retry().attempts(),

@@ -6,11 +6,11 @@ import dev.hypha.Outcome.Failed;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.CallerState.Event;
 import dev.hypha.core.internal.caller.CallerState.Phase;
 import dev.hypha.core.internal.caller.EncodedArguments;
-import dev.hypha.core.internal.caller.Handle;
 import dev.hypha.core.internal.caller.SpawnContext;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.code.Unit;
@@ -40,13 +40,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// One object is the handle, the frame that is sent, and the entry in the link's table, so that a call allocates
 /// little else. A separate object for the outcome makes empty local calls about 4 % slower.
-sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.Entry, SpreadCounts.Holder
+sealed class SpawnedCall<R> extends ChildCall<R> implements OutgoingFrame, IdRing.Entry, SpreadCounts.Holder
         permits HostedCall {
     static final Failure CANCELLED = new Failure.Cancelled(false, false);
 
     private static final VarHandle STATE = Fields.handle(MethodHandles.lookup(), "state", long.class);
 
-    final NodeParts node;
+    final Dispatcher dispatcher;
     private final long sequence;
     private final @Nullable Execution parent;
     private final boolean detached;
@@ -65,15 +65,9 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
     /// Set before any other object knows the call.
     SpawnObserver observer = SpawnObserver.NONE;
 
-    @Nullable
-    SpawnedCall<?> nextSibling;
-
-    @Nullable
-    SpawnedCall<?> previousSibling;
-
-    SpawnedCall(Call<R> call, NodeParts node, long sequence, @Nullable Execution parent, boolean detached) {
+    SpawnedCall(Call<R> call, Dispatcher dispatcher, long sequence, @Nullable Execution parent, boolean detached) {
         super(Unit.keptInOwn(call));
-        this.node = node;
+        this.dispatcher = dispatcher;
         this.sequence = sequence;
         this.parent = detached ? null : parent; // else a task that detaches its successor would keep all before it
         this.detached = detached;
@@ -82,8 +76,8 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     private void inherit(@Nullable Execution from) {
         LogEntries entries = from == null ? LogEntries.NONE : from.logEntries();
-        if (!node.logContextKeys().isEmpty() || !entries.isEmpty()) {
-            entries = LogContext.capture(node.logContextKeys(), entries);
+        if (!node().logContextKeys().isEmpty() || !entries.isEmpty()) {
+            entries = LogContext.capture(node().logContextKeys(), entries);
         }
         @Nullable Callers callers = from == null ? null : from.family().callers(from);
         int priority = from == null || call().hasPriority() ? 0 : from.priority();
@@ -158,14 +152,19 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     /// Places the first attempt.
     void dispatch() {
-        node.dispatcher().dispatch(this);
+        dispatcher.dispatch(this);
+    }
+
+    /// Ends the wait of a pending call.
+    void wake() {
+        dispatcher.wake(this);
     }
 
     /// Gives the current attempt its target.
     ///
     /// @return false if the call has ended
     boolean goesTo(Object next) {
-        node.dispatcher().pending().remove(this);
+        dispatcher.pending().remove(this);
         target = next;
         return wins(next instanceof CallerLink ? Event.SEND : Event.PLACE_HERE, next);
     }
@@ -196,13 +195,13 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
         long before = applyAt(source, failure.mayHaveRun() ? Event.RUN : Event.NOT_RUN);
         if (before != CallerState.REFUSED && !CallerState.hasEnded(before)) {
             leaveNode();
-            new FailedAttempt(node, this, ThrownFields.decodedBy(origin().results(), failure), source, before).follow();
+            new FailedAttempt(this, ThrownFields.decodedBy(origin().results(), failure), source, before).follow();
         }
     }
 
     private void leaveNode() {
-        node.balancing().stopsWaiting(this);
-        node.suspects().ended(this);
+        dispatcher.routing().balancing().stopsWaiting(this);
+        dispatcher.routing().suspects().ended(this);
     }
 
     /// Prepares the call to be placed again, after an attempt is over. A cancelled call ends instead.
@@ -249,14 +248,14 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     /// Ends the call because this node has failed between two attempts, where nothing else would end it.
     void broke(Throwable thrown) {
-        ErrorGuard.untilMemory(() -> fail(new Failure.Threw(ThrowableData.of(thrown), node.id())));
+        ErrorGuard.untilMemory(() -> fail(new Failure.Threw(ThrowableData.of(thrown), node().id())));
     }
 
     /// Ends a call that waits for a node, because its own node has closed.
     void nodeClosed() {
         apply(
                 Event.CLOSE_NODE,
-                known().history().whenUnplaced(new Failure.NotStarted("node " + node.id() + " has closed")));
+                known().history().whenUnplaced(new Failure.NotStarted("node " + node().id() + " has closed")));
     }
 
     void expire() {
@@ -275,9 +274,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
         }
     }
 
-    /// Cancels the call, unless it runs on this node.
-    ///
-    /// @return the execution on this node, which the caller of this method must cancel; or null
+    @Override
     @Nullable
     LocalExecution requestCancel() {
         return stopAttempt(apply(Event.CANCEL, CANCELLED), 0);
@@ -298,7 +295,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
             observer.ended(failureNow());
         }
         if (detached) {
-            DetachedFailures.warnIfFailed(this);
+            warnIfFailed();
         }
         if (parent != null) {
             parent.family().children().remove(this);
@@ -306,7 +303,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
         SpawnArguments.release(this);
         @Nullable SpawnExtras more = extras;
         if (more != null) {
-            node.dispatcher().pending().remove(this);
+            dispatcher.pending().remove(this);
             leaveNode();
             more.leaveDomain();
             more.release();
@@ -314,7 +311,19 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
                 SpawnCheckpoints.forget(this);
             }
         }
-        node.dispatcher().open().end();
+        dispatcher.open().end();
+    }
+
+    /// Logs the outcome of a detached call on the node that has spawned it, unless its callee does that.
+    private void warnIfFailed() {
+        @Nullable Failure failure = failureNow();
+        SpawnExtras more = known();
+        // A node that refuses the call as a repetition has it, and logs its failure itself.
+        if (failure != null
+                && !more.isHandedOver()
+                && !(more.history().isResent() && failure.code().equals("HYP-CALL-009"))) {
+            DetachedFailures.warn(node().id(), call().function(), id(), call().name(), failure);
+        }
     }
 
     @Override
@@ -370,6 +379,11 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     // ---- reading
 
+    /// The node that has spawned the call.
+    final NodeBase node() {
+        return dispatcher.node();
+    }
+
     long state() {
         return state;
     }
@@ -384,6 +398,11 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
     /// Whether the call has certainly not started at its callee.
     boolean isQueuedThere() {
         return CallerState.isQueued(state);
+    }
+
+    @Override
+    boolean waitsInQueue() {
+        return target() instanceof LocalExecution here ? here.state().waitsFor(Wait.QUEUE) : isQueuedThere();
     }
 
     @Override
@@ -424,7 +443,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     /// The unit whose code has made the call, and whose codec therefore encodes it.
     Unit origin() {
-        return node.units().of(call().function());
+        return node().units().of(call().function());
     }
 
     /// Whether the function says that it is idempotent, or the deployment of its unit does.
@@ -432,7 +451,8 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
         FunctionDescriptor<?, R> function = call().function();
         return function.traits().idempotent()
                 || call().unit()
-                        .filter(version -> node.peers().destinations().units().isIdempotent(version, function.id()))
+                        .filter(version ->
+                                dispatcher.routing().destinations().units().isIdempotent(version, function.id()))
                         .isPresent();
     }
 
@@ -486,7 +506,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     @Override
     public TaskId id() {
-        return new TaskId(node.hello().incarnation(), sequence);
+        return new TaskId(node().hello().incarnation(), sequence);
     }
 
     long sequence() {

@@ -63,7 +63,7 @@ final class Stops {
             if (each.isStarted()) {
                 running.add(each);
             } else {
-                each.node.executions().admission().withdraw(each);
+                each.host.admission().withdraw(each);
             }
         }
         running.reversed().forEach(Stops::interrupt);
@@ -79,7 +79,7 @@ final class Stops {
         if (!late.isEmpty()) {
             CancelListeners.run(parent, late, () -> {});
         }
-        for (SpawnedCall<?> child : members.children().all()) {
+        for (ChildCall<?> child : members.children().all()) {
             @Nullable Execution here = child.requestCancel();
             if (here != null && here.state().stop(Reason.CANCELLED) && !notifiesFirst(here)) {
                 stopped.add(here);
@@ -95,10 +95,13 @@ final class Stops {
             running.interrupt();
         }
         call.state().interrupted();
-        call.node.programs().stop(call);
-        var unusedTimer = call.node
+        call.host.programs().stop(call);
+        var unusedTimer = call.host
+                .node()
                 .timers()
-                .afterMillis(call.node.options().cancelGraceMillis(), () -> Endings.abandon(call, failure(call, true)));
+                .afterMillis(
+                        call.host.node().options().cancelGraceMillis(),
+                        () -> Endings.abandon(call, failure(call, true)));
     }
 
     /// Whether a call fails even if its function returns a value, because that may be only a part of its result.
@@ -121,7 +124,8 @@ final class Stops {
             case DEADLINE ->
                 new Failure.TimedOut(
                         started ? Failure.TimedOut.Phase.RUNNING : Failure.TimedOut.Phase.QUEUED, call.timeout());
-            case MOVED -> started ? new Failure.Moved(call.node()) : call.node.draining();
+            case MOVED ->
+                started ? new Failure.Moved(call.node()) : call.host.node().draining();
             case EVICTED ->
                 started
                         ? new Failure.Evicted(call.node(), call.family().evictedWhy())

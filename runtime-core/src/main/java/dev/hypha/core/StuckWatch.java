@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.NodeId;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.UnusableClasses;
@@ -17,7 +18,8 @@ final class StuckWatch {
     /// The state changes when this many more ticks speak against it than for it. A call may write a log line at times.
     private static final int TICKS_TO_CHANGE = 25;
 
-    private final NodeParts node;
+    private final NodeId node;
+    private final Runnable whenChanged;
     private final int processors;
     private volatile List<Execution> abandoned = List.of();
     private volatile boolean stuck;
@@ -25,8 +27,9 @@ final class StuckWatch {
     private volatile Optional<String> unusableClass = Optional.empty();
     private boolean hasReportedClass;
 
-    StuckWatch(NodeParts node, int processors) {
+    StuckWatch(NodeId node, Runnable whenChanged, int processors) {
         this.node = node;
+        this.whenChanged = whenChanged;
         this.processors = processors;
     }
 
@@ -53,8 +56,7 @@ final class StuckWatch {
         if (ticksAgainst >= TICKS_TO_CHANGE) {
             ticksAgainst = 0;
             stuck = holdAll;
-            node.peers().changed();
-            node.executions().tellStuck();
+            whenChanged.run();
             log();
         }
     }
@@ -65,26 +67,25 @@ final class StuckWatch {
             return;
         }
         unusableClass = name;
-        node.peers().changed();
-        node.executions().tellStuck();
+        whenChanged.run();
         LOG.error(
                 "HYP-RUN-021 node {} needs a restart: memory ran out while the class {} was initialized, and the JVM"
                         + " does not try that again. The node is not ready, and callers avoid it",
-                node.id(),
+                node,
                 name.get());
         hasReportedClass = true; // last, as the steps before are repeated if the heap is still full
     }
 
     private void log() {
         if (!stuck) {
-            LOG.info("node {} has its processors back: abandoned calls have ended", node.id());
+            LOG.info("node {} has its processors back: abandoned calls have ended", node);
             return;
         }
         LOG.warn(
                 "HYP-RUN-014 abandoned calls hold all {} processors of node {}: {}. It is not ready, and callers avoid it."
                         + " Restart it; and let these functions stop when they are cancelled",
                 processors,
-                node.id(),
+                node,
                 abandoned.stream()
                         .collect(Collectors.groupingBy(
                                 each -> each.function().name(), TreeMap::new, Collectors.counting())));

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class SuspectCalls {
     static final long PERIOD_MILLIS = 500;
 
-    private final NodeParts node;
-
     /// By the node that the calls have lost last.
     @GuardedBy("this")
     private final Map<NodeId, Group> groups = new HashMap<>();
@@ -35,10 +33,6 @@ final class SuspectCalls {
     }
 
     private record Place(Group group, NodeId node) {}
-
-    SuspectCalls(NodeParts node) {
-        this.node = node;
-    }
 
     static boolean isSuspect(SpawnedCall<?> call) {
         return call.known().history().lostNodes().size() >= RetryDecision.LOST_NODES_MAX - 1;
@@ -91,7 +85,7 @@ final class SuspectCalls {
         if (place != null) {
             place.group.nodes.ended(place.node);
             if (!place.group.waiting.isEmpty()) {
-                node.dispatcher().wake(place.group.waiting.removeFirst());
+                place.group.waiting.removeFirst().wake();
             }
         }
     }
@@ -102,7 +96,7 @@ final class SuspectCalls {
         for (Group each : groups.values()) {
             each.wasEmpty = each.waiting.isEmpty() && each.nodes.isEmpty();
             while (!each.waiting.isEmpty()) {
-                node.dispatcher().wake(each.waiting.getFirst());
+                each.waiting.getFirst().wake();
                 each.waiting.removeFirst();
             }
         }

@@ -70,7 +70,11 @@ public final class TaskCheckpoints implements TaskCheckpointSink, AutoCloseable 
                 scope(node.id()),
                 "hypha-checkpoints-" + node.id().name(),
                 (call, state) -> KeptTask.write(
-                        node.id(), call, Instant.now(), state, node.parts().values()));
+                        node.id(),
+                        call,
+                        Instant.now(),
+                        state,
+                        node.parts().base().values()));
     }
 
     /// Stores the checkpoints of a node's calls from now on.
@@ -208,8 +212,8 @@ public final class TaskCheckpoints implements TaskCheckpointSink, AutoCloseable 
 
     private Optional<KeptTask> read(CheckpointKey key, ByteBuffer stored) {
         try {
-            return Optional.of(
-                    KeptTask.read(TaskId.parse(key.part()), stored, node.parts().values()));
+            return Optional.of(KeptTask.read(
+                    TaskId.parse(key.part()), stored, node.parts().base().values()));
         } catch (WireException | IllegalArgumentException e) {
             LOG.warn("{} is no kept task, and is passed over: {}", key, e.getMessage());
             return Optional.empty();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The data of a task on the node where it runs or waits. It does not contain arguments, results or keys.
 ///
@@ -45,15 +46,21 @@ public record TaskDetails(TaskInfo task, Terms terms, Kin kin, List<String> call
     /// @param children the unfinished calls that it has spawned, at most a hundred
     /// @param childrenTotal the number of all unfinished calls that it has spawned
     public record Kin(Optional<TaskId> parent, List<Child> children, int childrenTotal) {
-        static final Kin NONE = new Kin(Optional.empty(), List.of(), 0);
 
         /// Copies the list.
         public Kin {
             children = List.copyOf(children);
         }
 
-        Kin of(Optional<TaskId> known) {
-            return new Kin(known, children, childrenTotal);
+        static Kin of(Execution call) {
+            @Nullable Family members = call.familyOrNull();
+            List<ChildCall<?>> all =
+                    members == null ? List.of() : members.children().all();
+            List<Child> oldest = all.stream() // they are last, and may be stuck
+                    .skip(Math.max(0, all.size() - Children.CHILDREN_LISTED_MAX))
+                    .map(each -> new Child(each.id(), each.call().function().name()))
+                    .toList();
+            return new Kin(call.parentId(), oldest, all.size());
         }
     }
 
@@ -69,18 +76,17 @@ public record TaskDetails(TaskInfo task, Terms terms, Kin kin, List<String> call
     /// @param made whether it has made a checkpoint
     public record Checkpoints(boolean resumed, boolean made) {}
 
-    /// Combines the data that both kinds of executions have with those of one kind.
-    static TaskDetails of(Execution call, boolean detached, Optional<TaskId> parent, Checkpoints checkpoints) {
+    static TaskDetails of(Execution call) {
         return new TaskDetails(
                 TaskInfo.of(call),
                 new Terms(
                         call.priority(),
                         Optional.of(call.timeout()).filter(had -> !had.isZero()),
                         call.remaining(),
-                        detached,
+                        call.detached(),
                         call.demands().resources()),
-                call.kin().of(parent),
+                Kin.of(call),
                 call.callerIdentities(),
-                checkpoints);
+                new Checkpoints(call.kept() != null, call.hasCheckpoint()));
     }
 }

@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.inspection.CoarseClock;
 import dev.hypha.core.internal.inspection.FairRing;
+import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.spi.OutcomeKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +52,7 @@ final class TaskHistory {
     /// @param ranUntil by the node's [CoarseClock], so that one run ends where the next begins; empty if it never began
     private record Kept(EndedTask task, @Nullable TaskLog log, Optional<FanOut> fanOut, OptionalInt ranUntil) {
         TaskPast past() {
-            return new TaskPast(List.of(task), List.of(), 0).followedBy(log == null ? TaskPast.NONE : log.past());
+            return new TaskPast(List.of(task), List.of(), 0).followedBy(log == null ? TaskPast.NONE : TaskPast.of(log));
         }
     }
 
@@ -101,7 +102,7 @@ final class TaskHistory {
             Optional<FanOut> fanOut = Optional.ofNullable(execution.familyOrNull())
                     .flatMap(family -> family.children().fanOut(execution.attempt(), true));
             OptionalInt ranUntil = execution.isStarted()
-                    ? OptionalInt.of(execution.node.clock().millis())
+                    ? OptionalInt.of(execution.host.node().clock().millis())
                     : OptionalInt.empty();
             keep(
                     new Kept(EndedTask.of(execution, failure), log(execution, failure), fanOut, ranUntil),
@@ -112,7 +113,7 @@ final class TaskHistory {
 
     /// Only such functions have totals, which spares their later calls the matching of a pattern.
     private boolean isOfApplication(String function) {
-        return totals.containsKey(function) || !FunctionInfo.isInternal(function);
+        return totals.containsKey(function) || !FunctionNames.isInternal(function);
     }
 
     private void countOnly(String function, long runMillis) {
@@ -250,7 +251,7 @@ final class TaskHistory {
             totals.forEach((name, each) -> missing.put(name, each.droppedEpochMillis));
         }
         onlyCounted.forEach((name, each) -> missing.merge(name, each.lastEpochMillis, Math::max));
-        missing.keySet().removeIf(name -> FunctionInfo.isInternal(name) || !name.contains(query.function()));
+        missing.keySet().removeIf(name -> FunctionNames.isInternal(name) || !name.contains(query.function()));
         return missing.values().stream()
                 .max(Comparator.naturalOrder())
                 .map(end -> Duration.ofMillis(Math.max(0, System.currentTimeMillis() - end)))

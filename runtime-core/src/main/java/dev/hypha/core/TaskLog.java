@@ -56,8 +56,11 @@ public final class TaskLog {
         }
     }
 
-    synchronized TaskPast past() {
-        return new TaskPast(List.of(), List.copyOf(lines), dropped);
+    /// The last lines, and the number of those before them.
+    record Tail(List<Line> lines, long dropped) {}
+
+    synchronized Tail tail() {
+        return new Tail(List.copyOf(lines), dropped);
     }
 
     /// Shortens a text, without splitting a surrogate pair.

@@ -23,4 +23,9 @@ public record TaskPast(List<EndedTask> attempts, List<TaskLog.Line> lines, long 
                 Stream.concat(lines.stream(), later.lines.stream()).toList(),
                 linesNotKept + later.linesNotKept);
     }
+
+    static TaskPast of(TaskLog log) {
+        TaskLog.Tail tail = log.tail();
+        return new TaskPast(List.of(), tail.lines(), tail.dropped());
+    }
 }

@@ -25,7 +25,8 @@ public record TaskQuery(String function, List<TaskInfo.State> states, boolean op
     }
 
     boolean matches(Execution execution) {
-        return matches(execution.function().name(), execution.node.functions()) && matches(TaskInfo.stateOf(execution));
+        return matches(execution.function().name(), execution.host.node().functions())
+                && matches(TaskInfo.stateOf(execution));
     }
 
     boolean matchesPlacing(SpawnedCall<?> spawned, BoundFunctions functions) {

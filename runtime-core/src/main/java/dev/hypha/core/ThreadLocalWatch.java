@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayList;
@@ -27,7 +28,8 @@ final class ThreadLocalWatch {
     /// A node with more calls skips looks.
     private static final int CALLS_PER_LOOK = 4_096;
 
-    private final NodeParts node;
+    private final NodeId node;
+    private final Executions executions;
     private final Map<String, Samples> byFunction = new HashMap<>();
     private int visited;
     private int turn;
@@ -37,17 +39,18 @@ final class ThreadLocalWatch {
         int taken;
     }
 
-    ThreadLocalWatch(NodeParts node) {
+    ThreadLocalWatch(NodeId node, Executions executions) {
         this.node = node;
+        this.executions = executions;
     }
 
     void look() {
         visited = Math.max(0, visited - CALLS_PER_LOOK);
-        if (visited > 0 || node.executions().queue().slots().taken() == 0) {
+        if (visited > 0 || executions.queue().slots().taken() == 0) {
             return;
         }
         List<Execution> running = new ArrayList<>();
-        node.executions().forEachAdmitted(each -> {
+        executions.forEachAdmitted(each -> {
             visited++;
             if (each.isInFunction()) {
                 running.add(each);
@@ -78,7 +81,7 @@ final class ThreadLocalWatch {
                     "HYP-RUN-020 {} spends much of its time on node {} in the initializer of a ThreadLocal, because each"
                             + " call has a new thread. Declare it with threads = POOLED to keep such values between calls",
                     function,
-                    node.id());
+                    node);
         }
     }
 

@@ -2,6 +2,8 @@ package dev.hypha.core;
 
 import dev.hypha.TaskId;
 import dev.hypha.core.NodeTimeline.Run;
+import dev.hypha.core.internal.inspection.CoarseClock;
+import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.spi.OutcomeKind;
 import java.time.Duration;
 import java.util.Comparator;
@@ -17,37 +19,42 @@ final class TimelineSearch {
     private static final Comparator<Run> PREFERRED =
             Comparator.comparing((Run run) -> run.use().isEmpty()).thenComparing(Run::ran, Comparator.reverseOrder());
 
-    private final NodeParts node;
+    private final Executions executions;
+    private final UnsentCalls unsent;
+    private final TaskHistory history;
+    private final CoarseClock clock;
     private final TimelineQuery query;
     private final Map<Attempt, Run> runs = new HashMap<>();
     private int queued;
 
     private record Attempt(TaskId id, int number) {}
 
-    TimelineSearch(NodeParts node, TimelineQuery query) {
-        this.node = node;
+    TimelineSearch(
+            Executions executions, UnsentCalls unsent, TaskHistory history, CoarseClock clock, TimelineQuery query) {
+        this.executions = executions;
+        this.unsent = unsent;
+        this.history = history;
+        this.clock = clock;
         this.query = query;
     }
 
     NodeTimeline find() {
         // In this order, an attempt that ends meanwhile is not missed, and appears in its latest state.
-        node.executions().all().stream().filter(this::selects).forEach(this::addLive);
-        node.history().forEachRun(query, node.clock(), this::addEnded);
-        node.executions().processors().abandoned().stream()
+        executions.all().stream().filter(this::selects).forEach(this::addLive);
+        history.forEachRun(query, clock, this::addEnded);
+        executions.processors().abandoned().stream()
                 .filter(this::selects)
                 .forEach(each -> add(each, ProcessorUse.COMPUTES));
 
         List<Run> all = runs.values().stream().sorted(PREFERRED).toList();
         return new NodeTimeline(
-                ProcessorLoad.of(node, this::selects),
+                ProcessorLoad.of(executions, unsent, this::selects),
                 queued,
                 all.stream()
                         .limit(query.limit())
                         .sorted(Comparator.comparing(Run::startedAgo).reversed().thenComparing(Run::ran))
                         .toList(),
-                Stream.concat(
-                                all.stream().skip(query.limit()).map(Run::endedAgo),
-                                node.history().completeFor(query).stream())
+                Stream.concat(all.stream().skip(query.limit()).map(Run::endedAgo), history.completeFor(query).stream())
                         .min(Comparator.naturalOrder()));
     }
 
@@ -56,12 +63,12 @@ final class TimelineSearch {
         String function = call.function().name();
         return call.isListed()
                 && query.matches(function, call.caller())
-                && (!FunctionInfo.isInternal(function) || Sampling.isComputing(call));
+                && (!FunctionNames.isInternal(function) || Sampling.isComputing(call));
     }
 
     private void addLive(Execution call) {
         if (call.isStarted()) {
-            ProcessorUse.of(call).ifPresent(use -> add(call, use));
+            ProcessorUse.of(call, executions.queue()).ifPresent(use -> add(call, use));
         } else {
             queued++;
         }

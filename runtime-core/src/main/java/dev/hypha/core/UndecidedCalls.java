@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.CallerState;
+import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.transport.CloseReason;
@@ -30,7 +31,9 @@ final class UndecidedCalls {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long REQUEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final NodeParts node;
+    private final NodeBase node;
+    private final Destinations destinations;
+    private final Witnesses witnesses;
 
     @GuardedBy("this")
     private final Map<CallerLink, Broken> brokenLinks = new HashMap<>();
@@ -55,15 +58,17 @@ final class UndecidedCalls {
         }
     }
 
-    UndecidedCalls(NodeParts node) {
+    UndecidedCalls(NodeBase node, Destinations destinations, Witnesses witnesses) {
         this.node = node;
+        this.destinations = destinations;
+        this.witnesses = witnesses;
     }
 
     /// Offers a detached call whose connection has ended.
     ///
     /// @return false if its attempt is to end like that of any call
     synchronized boolean takes(SpawnedCall<?> call, CallerLink link, CloseReason reason) {
-        if (node.departure().isClosed()) {
+        if (node.status().isClosed()) {
             // One that is only sent may never arrive, and the callee drops one that is taken back.
             CallerState.Phase phase = CallerState.phase(call.state());
             if (phase == CallerState.Phase.STARTED
@@ -77,7 +82,7 @@ final class UndecidedCalls {
                 || !link.knows(Features.ORPHANS)
                 || reason.kind() == CloseReason.Kind.REMOTE
                 || function.traits().idempotent()
-                || FunctionInfo.isInternal(function.name())) {
+                || FunctionNames.isInternal(function.name())) {
             return false;
         }
         brokenLinks.computeIfAbsent(link, _ -> new Broken(reason)).calls.add(call);
@@ -106,12 +111,12 @@ final class UndecidedCalls {
     private @Nullable Consumer<SpawnedCall<?>> next(CallerLink link, Broken state) {
         NodeId callee = link.peerId();
         long age = System.nanoTime() - state.sinceNanos;
-        @Nullable CallerLink now = node.peers().linkTo(callee);
-        if (node.departure().isClosed() || age > TimeUnit.MILLISECONDS.toNanos(OrphanedCalls.VERDICT_MILLIS)) {
+        @Nullable CallerLink now = destinations.linkTo(callee);
+        if (node.status().isClosed() || age > TimeUnit.MILLISECONDS.toNanos(OrphanedCalls.VERDICT_MILLIS)) {
             return call -> call.attemptFailed(new Failure.Lost(callee), link);
         }
         if (now != null && !now.isClosed() && now.incarnation() == link.incarnation()) {
-            return call -> node.dispatcher().attempts().sendAgain(call, link, now);
+            return call -> call.dispatcher.attempts().sendAgain(call, link, now);
         }
         boolean restarted = now != null && !now.isClosed();
         if (killedNodes.contains(callee)
@@ -131,9 +136,7 @@ final class UndecidedCalls {
             state.asks = true;
             state.nextRequestNanos = now + REQUEST_PAUSE_NANOS;
             Thread.startVirtualThread(() -> {
-                state.allowed = node.peers()
-                        .witnesses()
-                        .allowPlacingAgain(link, node.hello().runsCalls());
+                state.allowed = witnesses.allowPlacingAgain(link, node.hello().runsCalls());
                 state.asks = false;
             });
         }

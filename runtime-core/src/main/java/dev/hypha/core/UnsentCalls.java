@@ -21,14 +21,18 @@ final class UnsentCalls {
     /// Of more pending calls, this many stand for all.
     private static final int SAMPLE = 1_000;
 
-    private final NodeParts node;
+    private final Executions executions;
+    private final Peers peers;
+    private final PendingCalls pending;
     private final ScopeInputs inputs = new ScopeInputs();
     private Map<CallerLink, Map<Long, Long>> reportedShares = Map.of();
     private volatile Map<Long, Long> ownShare = Map.of();
     private int ticksSinceReport;
 
-    UnsentCalls(NodeParts node) {
-        this.node = node;
+    UnsentCalls(Executions executions, Peers peers, PendingCalls pending) {
+        this.executions = executions;
+        this.peers = peers;
+        this.pending = pending;
     }
 
     ScopeInputs inputs() {
@@ -38,11 +42,11 @@ final class UnsentCalls {
     /// The estimated processor time of the calls that wait for this node, here and at their callers. For any thread.
     Duration waitingWork() {
         Map<Long, Long> atCallers = new HashMap<>(ownShare);
-        node.executions()
+        executions
                 .unsent()
                 .forEach(report -> report.forEach((function, calls) -> atCallers.merge(function, calls, Long::sum)));
         // Each number is taken once, although two versions of a unit may have the function.
-        return node.executions()
+        return executions
                 .processors()
                 .waitingWork(call -> Objects.requireNonNullElse(
                         atCallers.remove(call.function().id()), 0L));
@@ -54,8 +58,7 @@ final class UnsentCalls {
         }
         ticksSinceReport = 0;
         Shares shares = new Shares();
-        node.peers()
-                .links()
+        peers.links()
                 .filter(link -> link.isUsable() && link.knows(Features.UNSENT))
                 .forEach(link -> link.outgoing().countUnwritten((call, count) -> shares.add(link, call, count)));
         inputs.count(shares::spread);
@@ -71,13 +74,13 @@ final class UnsentCalls {
 
     /// Counts the calls for whose arguments no worker had room. Other pending calls wait for a time or a kind of node.
     private void countRejected(Shares shares) {
-        Set<SpawnedCall<?>> pending = node.dispatcher().pending().all();
-        double scale = Math.max(1, (double) pending.size() / SAMPLE);
-        pending.stream()
+        Set<SpawnedCall<?>> calls = pending.all();
+        double scale = Math.max(1, (double) calls.size() / SAMPLE);
+        calls.stream()
                 .limit(SAMPLE)
                 .filter(each -> each.known().waits().capacityWaits() > 0)
                 .collect(Collectors.groupingBy(each -> each.call().function().id()))
-                .forEach((_, calls) -> shares.spread(calls.getFirst().call(), Math.round(scale * calls.size())));
+                .forEach((_, same) -> shares.spread(same.getFirst().call(), Math.round(scale * same.size())));
     }
 
     /// The numbers of calls for each worker, by the ids of their functions.
@@ -94,7 +97,7 @@ final class UnsentCalls {
 
         /// Divides calls evenly between the workers that may run them.
         void spread(Call<?> call, long count) {
-            List<Destination> workers = node.peers().destinations().all().stream()
+            List<Destination> workers = peers.routing().destinations().all().stream()
                     .filter(each -> each.isUsable() && each.info().runsCalls() && each.welcomes(call))
                     .filter(each -> each.link == null || each.link.knows(Features.UNSENT))
                     .toList();

@@ -17,19 +17,21 @@ import org.jspecify.annotations.Nullable;
 final class Waiting {
     private static final int HOLDERS_NAMED_MAX = 5;
 
-    private Waiting() {}
+    private final NodeQueue queue;
+    private final Processors processors;
 
-    static String describe(Execution execution) {
-        return execution
-                .node
-                .executions()
-                .queue()
-                .obstacleOf(execution)
+    Waiting(NodeQueue queue, Processors processors) {
+        this.queue = queue;
+        this.processors = processors;
+    }
+
+    String describe(Execution execution) {
+        return queue.obstacleOf(execution)
                 .map(obstacle -> inQueue(execution, obstacle))
                 .orElseGet(() -> outsideQueue(execution));
     }
 
-    private static String inQueue(Execution execution, Obstacle obstacle) {
+    private String inQueue(Execution execution, Obstacle obstacle) {
         return switch (obstacle) {
             case NOT_READY -> "it waits until the application of its node has started";
             case CONSENT -> "its turn has come, and it waits until its caller has taken note that it starts";
@@ -43,8 +45,8 @@ final class Waiting {
                                 .map(limit ->
                                         ", of which the node runs " + limit.calls() + " at once: " + limit.reason())
                                 .orElse("");
-            case PROCESSOR -> processor(execution);
-            case SLOT -> slot(execution.node.executions().slots());
+            case PROCESSOR -> processor();
+            case SLOT -> slot(NodeLoad.slotsOf(queue));
         };
     }
 
@@ -71,14 +73,13 @@ final class Waiting {
         };
     }
 
-    private static String processor(Execution execution) {
-        Processors processors = execution.node.executions().processors();
+    private String processor() {
         int abandoned = processors.abandoned().size();
         long workMillis = processors.waitingWork(_ -> 0).toMillis();
         return "it waits for a processor: the node has " + processors.count() + ", with "
                 + calls(processors.computing()) + " computing"
                 + (abandoned == 0 ? "" : ", " + abandoned + " abandoned but still computing,") + " and "
-                + execution.node.executions().queue().waitingFor(Obstacle.PROCESSOR) + " waiting"
+                + queue.waitingFor(Obstacle.PROCESSOR) + " waiting"
                 + (workMillis == 0 ? "" : " (about " + Math.ceilDiv(workMillis, 1_000) + " s of work)");
     }
 
@@ -86,10 +87,9 @@ final class Waiting {
         return count + (count == 1 ? " call" : " calls");
     }
 
-    private static String resources(Execution execution) {
+    private String resources(Execution execution) {
         Map<String, Long> wanted = new TreeMap<>(execution.demands().resources());
         wanted.remove(NeedResources.PROCESSORS);
-        NodeQueue queue = execution.node.executions().queue();
         return wanted.entrySet().stream()
                         .map(each -> NeedResources.text(each.getKey(), each.getValue())
                                 + free(
@@ -137,12 +137,12 @@ final class Waiting {
     }
 
     private static String blockers(Execution execution) {
-        int children = execution.kin().childrenTotal();
+        int children = TaskDetails.Kin.of(execution).childrenTotal();
         return switch (children) {
             case 0 -> "a channel, a lock or another task's calls";
             case 1 ->
                 "a call that it has spawned, "
-                        + execution.kin().children().getFirst().id();
+                        + TaskDetails.Kin.of(execution).children().getFirst().id();
             default -> children + " calls that it has spawned";
         };
     }

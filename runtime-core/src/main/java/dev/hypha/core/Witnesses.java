@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// From one side, a dead process and a network partition look the same. So the callee needs the [Votes] of all other
 /// workers, and the caller needs one: both cannot get what they need. A worker of an older release does not vote. It
 /// counts if it is not suspect, and its connection has lasted throughout.
-final class Witnesses {
+final class Witnesses implements Voting {
 
     private final Destinations destinations;
     private final Map<NodeId, Long> lostNanos = new ConcurrentHashMap<>();
@@ -44,8 +44,8 @@ final class Witnesses {
         lostNanos.values().removeIf(at -> now - at > Votes.KEPT_NANOS);
     }
 
-    /// Asks whether this node, as the callee, may run the calls of a caller that was declared dead. Blocks.
-    boolean allowAdopting(Hello caller) {
+    @Override
+    public boolean allowAdopting(Hello caller) {
         List<Destination> others = connectedApartFrom(caller.node());
         return noneLostApartFrom(caller.node())
                 && others.stream().noneMatch(Destination::isSuspect)
@@ -110,8 +110,8 @@ final class Witnesses {
         }
     }
 
-    /// Answers a node for which this one is a witness.
-    void onRequest(Connection asking, IncomingFrame frame) {
+    @Override
+    public void onRequest(Connection asking, IncomingFrame frame) {
         int side = frame.flags() & ControlFlags.VOTE_AS_CALLEE;
         boolean granted = own.grant(asking.peer().hello().incarnation(), frame.id(), side != 0, System.nanoTime());
         asking.send(new ControlFrame(FrameType.VOTE, side | (granted ? ControlFlags.VOTE_GRANTED : 0), frame.id()));

@@ -5,6 +5,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.RetryPolicy;
 import dev.hypha.core.internal.caller.WaitReason;
+import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.NodeLog;
@@ -43,7 +44,7 @@ final class WorkerWaits {
         boolean waits = pauses > TimeLimit.saturatedNanos(placementTimeout)
                 && call.placement().rules().node().isEmpty()
                 && !call.placement().rejecting()
-                && !FunctionInfo.isInternal(call.function().name())
+                && !FunctionNames.isInternal(call.function().name())
                 && call.retries().whyNotAgain(why).isEmpty();
         return waits ? pauses - spawned.known().waits().workerWaitNanos() : 0;
     }

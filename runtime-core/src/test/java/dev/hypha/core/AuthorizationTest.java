@@ -310,8 +310,8 @@ class AuthorizationTest {
         nodes.getFirst().spawn(on("b", TestFunctionsCalls.callers())).join();
         assertEquals(1, rules.asked.size());
 
-        Guard guard = nodes.get(1).parts().guard();
-        BoundFunctions.Entry function = nodes.get(1).parts().functions().get(TestFunctionsCalls.CALLERS.id());
+        Guard guard = nodes.get(1).parts().base().guard();
+        BoundFunctions.Entry function = nodes.get(1).parts().base().functions().get(TestFunctionsCalls.CALLERS.id());
         assertNotNull(function);
         Callers callers = Callers.of(List.of(identity("x")), identity("a"));
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -401,7 +401,7 @@ class AuthorizationTest {
         start("a", "b", "c");
         rules.forbid("b", TestChannelFunctionsCalls.SUM.name(), "c");
         var early = nodes.getFirst().spawn(on("b", TestChannelFunctionsCalls.count("c", "early", 3)));
-        Await.until(() -> nodes.get(2).parts().channels().waiting() != 0);
+        Await.until(() -> nodes.get(2).parts().executions().host().channels().waiting() != 0);
         var reading = nodes.get(2).spawn(on("c", TestChannelFunctionsCalls.sum("early")));
         String refused = assertInstanceOf(Outcome.Failed.class, early.outcome())
                 .failure()
@@ -435,7 +435,7 @@ class AuthorizationTest {
         Callers beyond = Callers.of(List.copyOf(many), identity("last"));
         Node a = nodes.getFirst();
         SpawnedCall<List<String>> call = new SpawnedCall<>(
-                on("b", TestFunctionsCalls.callers()), a.parts(), 77, new TestOwner(a, beyond), false);
+                on("b", TestFunctionsCalls.callers()), a.parts().dispatcher(), 77, new TestOwner(a, beyond), false);
         a.parts().dispatcher().start(call, TimeLimit.NONE);
         Failure failure = assertInstanceOf(Outcome.Failed.class, call.outcome()).failure();
         assertTrue(failure.message().contains("HYP-AUTH-006 the chain of its callers has 17"), failure::message);

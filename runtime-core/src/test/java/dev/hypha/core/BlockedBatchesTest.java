@@ -99,8 +99,9 @@ class BlockedBatchesTest {
 
     @Test
     void callsSeemToWaitForEachOtherOnlyIfAllShareALatch() {
-        LimitReadings readings = new LimitReadings(node.parts(), 1);
+        LimitReadings readings = new LimitReadings(node.parts().executions(), 1);
         FunctionProfile function = node.parts()
+                .base()
                 .functions()
                 .get(BlockedBatchesTestCalls.BLOCKS.id())
                 .profile();

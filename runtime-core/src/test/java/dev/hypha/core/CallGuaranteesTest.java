@@ -230,7 +230,13 @@ class CallGuaranteesTest {
         assertTrue(callee.peers().awaitConnected(ChannelFixture.WAIT));
         Node caller = client();
 
-        assertTrue(callee.peers().witnesses().allowAdopting(caller.parts().hello()));
-        assertFalse(caller.peers().witnesses().allowPlacingAgain(caller.peers().linkTo(callee.id()), false));
+        assertTrue(callee.parts()
+                .routing()
+                .witnesses()
+                .allowAdopting(caller.parts().base().hello()));
+        assertFalse(caller.parts()
+                .routing()
+                .witnesses()
+                .allowPlacingAgain(caller.parts().routing().destinations().linkTo(callee.id()), false));
     }
 }

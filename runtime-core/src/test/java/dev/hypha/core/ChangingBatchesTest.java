@@ -96,7 +96,7 @@ class ChangingBatchesTest {
     }
 
     private FunctionProfile profile(FunctionDescriptor<?, ?> function) {
-        return node.parts().functions().get(function.id()).profile();
+        return node.parts().base().functions().get(function.id()).profile();
     }
 
     @Test

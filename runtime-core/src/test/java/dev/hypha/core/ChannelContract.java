@@ -233,6 +233,6 @@ abstract class ChannelContract extends ChannelValuesContract {
         for (FutureTask<Void> run : runs) {
             join(run);
         }
-        assertEquals(0, far.parts().channels().waiting());
+        assertEquals(0, far.parts().executions().host().channels().waiting());
     }
 }

@@ -29,17 +29,17 @@ abstract class ChannelEndsContract extends ChannelFixture {
             sender.close();
             return null;
         });
-        Await.until(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().executions().host().channels().waiting() == 1);
         assertFalse(writing.isDone());
         assertArrayEquals(new byte[] {7}, readAll(receiver("later")));
         join(writing);
-        assertEquals(0, far.parts().channels().waiting());
+        assertEquals(0, far.parts().executions().host().channels().waiting());
     }
 
     @Test
     void senderThatClosedBeforeItsReceiverCameLeavesAnEmptyStream() throws InterruptedException {
         sender("empty").close();
-        Await.until(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().executions().host().channels().waiting() == 1);
         assertEquals(0, readAll(receiver("empty")).length);
     }
 
@@ -48,15 +48,18 @@ abstract class ChannelEndsContract extends ChannelFixture {
         restart(ChannelOptions.DEFAULT.withOpenTimeout(Duration.ofMillis(30)));
         ChannelSender sender = sender("nobody");
         assertCode("HYP-CHAN-002", assertThrows(ChannelException.class, () -> sender.write(bytes(1))));
-        assertEquals(0, far.parts().channels().waiting());
+        assertEquals(0, far.parts().executions().host().channels().waiting());
         receiver("nobody").close();
     }
 
     @Test
     void senderGivesUpIfItsNodeDoesNotConnect() throws InterruptedException {
         restart(ChannelOptions.DEFAULT.withOpenTimeout(Duration.ofMillis(30)));
-        ChannelSender sender =
-                near.parts().channels().send(new ChannelAddress(new dev.hypha.NodeId("elsewhere"), "x"), sending);
+        ChannelSender sender = near.parts()
+                .executions()
+                .host()
+                .channels()
+                .send(new ChannelAddress(new dev.hypha.NodeId("elsewhere"), "x"), sending);
         ChannelException thrown = assertThrows(ChannelException.class, () -> sender.write(bytes(1)));
         assertCode("HYP-CHAN-005", thrown);
         assertTrue(thrown.getMessage().contains("elsewhere"));
@@ -67,7 +70,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
         restart(ChannelOptions.DEFAULT.withWaitingMax(2));
         ChannelSender first = sender("a");
         sender("b");
-        Await.until(() -> far.parts().channels().waiting() == 2);
+        Await.until(() -> far.parts().executions().host().channels().waiting() == 2);
         ChannelSender third = sender("c");
         assertCode("HYP-CHAN-011", assertThrows(ChannelException.class, () -> third.write(bytes(1))));
         ChannelReceiver receiver = receiver("a");
@@ -78,7 +81,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
     @Test
     void receiverTakesOneSender() throws InterruptedException {
         ChannelSender first = sender("one");
-        Await.until(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().executions().host().channels().waiting() == 1);
         ChannelSender early = sender("one");
         assertCode("HYP-CHAN-006", assertThrows(ChannelException.class, () -> early.write(bytes(1))));
         ChannelReceiver receiver = receiver("one");
@@ -168,7 +171,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
     @Test
     void endOfTheSendingCallIsSeenByALaterReceiver() throws InterruptedException {
         sender("broken early");
-        Await.until(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().executions().host().channels().waiting() == 1);
         sending.endNow();
         ChannelReceiver receiver = receiver("broken early");
         assertCode("HYP-CHAN-004", assertThrows(ChannelException.class, () -> receiver.read(ByteBuffer.allocate(1))));
@@ -178,7 +181,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
     void brokenSenderThatWaitsMakesRoomForItsSuccessor() throws InterruptedException {
         restart(ChannelOptions.DEFAULT.withWaitingMax(1));
         sender("retry");
-        Await.until(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().executions().host().channels().waiting() == 1);
         sending.endNow();
         sending = new TestOwner(near);
         ChannelSender second = sender("retry"); // arrives after the end of the first

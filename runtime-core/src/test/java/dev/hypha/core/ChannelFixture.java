@@ -69,11 +69,11 @@ abstract class ChannelFixture {
     }
 
     final ChannelReceiver receiver(String name) {
-        return far.parts().channels().receive(name, receiving);
+        return far.parts().executions().host().channels().receive(name, receiving);
     }
 
     final ChannelSender sender(String name) {
-        return near.parts().channels().send(new ChannelAddress(far.id(), name), sending);
+        return near.parts().executions().host().channels().send(new ChannelAddress(far.id(), name), sending);
     }
 
     static <T> FutureTask<T> fork(Callable<T> action) {

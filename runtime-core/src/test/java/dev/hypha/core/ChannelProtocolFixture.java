@@ -89,13 +89,13 @@ abstract class ChannelProtocolFixture {
         void connect() {
             var _ = node.listen(ENDPOINT);
             connection = new FakeTransport(network)
-                    .connect(ENDPOINT, hello(), node.parts().values(), _ -> this);
+                    .connect(ENDPOINT, hello(), node.parts().base().values(), _ -> this);
         }
 
         /// Lets the node connect, as a receiver's node does.
         void accept() throws InterruptedException {
             var _ = new FakeTransport(network)
-                    .listen(ENDPOINT, hello(), node.parts().values(), opened -> {
+                    .listen(ENDPOINT, hello(), node.parts().base().values(), opened -> {
                         connection = opened;
                         return this;
                     });
@@ -167,10 +167,10 @@ abstract class ChannelProtocolFixture {
     }
 
     ChannelReceiver receiver(String name) {
-        return node.parts().channels().receive(name, owner);
+        return node.parts().executions().host().channels().receive(name, owner);
     }
 
     ChannelSender sender(String name) {
-        return node.parts().channels().send(new ChannelAddress(new NodeId("peer"), name), owner);
+        return node.parts().executions().host().channels().send(new ChannelAddress(new NodeId("peer"), name), owner);
     }
 }

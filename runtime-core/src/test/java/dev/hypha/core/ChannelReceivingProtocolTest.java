@@ -162,8 +162,9 @@ final class ChannelReceivingProtocolTest extends ChannelProtocolFixture {
         peer.open(-1, "c");
         peer.open(-2, "early");
         peer.data(-1, 10);
-        assertTrue(
-                Quiet.await(ChannelFixture.WAIT, () -> node.parts().channels().waiting() == 1));
+        assertTrue(Quiet.await(
+                ChannelFixture.WAIT,
+                () -> node.parts().executions().host().channels().waiting() == 1));
         network.cut();
         assertTrue(peer.closed.poll(20, TimeUnit.SECONDS) != null);
         ChannelReceiver late = receiver("early");

@@ -134,9 +134,10 @@ final class ChannelTaskTest {
     void deathOfANodeIsToldToItsPeers() throws InterruptedException {
         JoinHandle<Long> sum = left.spawn(TestChannelFunctionsCalls.sum("dead").on(LEFT));
         TestOwner owner = new TestOwner(right);
-        ChannelSender sender = right.parts().channels().send(new ChannelAddress(left.id(), "dead"), owner);
+        ChannelSender sender =
+                right.parts().executions().host().channels().send(new ChannelAddress(left.id(), "dead"), owner);
         sender.write((Object) 1);
-        right.parts().transport().close();
+        right.parts().base().transport().close();
         String message = message(sum);
         assertTrue(message.startsWith("HYP-CHAN-005 "), message);
         assertTrue(message.contains("node right"), message);

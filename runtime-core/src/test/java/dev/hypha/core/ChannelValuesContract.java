@@ -116,7 +116,7 @@ abstract class ChannelValuesContract extends ChannelEndsContract {
         ChannelSender sender = sender("go on");
         byte[] value = random(1000, 6);
         ByteBuffer encoded =
-                new ChannelValueWriter(receiver.address(), near.parts().values()).encode(value);
+                new ChannelValueWriter(receiver.address(), near.parts().base().values()).encode(value);
         sender.write(encoded.slice(0, 2));
         interruptReader(receiver);
         sender.write(encoded.slice(2, 500));

@@ -151,6 +151,7 @@ class ComputingCallsTest {
         var _ = node.spawn(ComputingCallsTestCalls.first(new int[1]).on(Placement.onNode(node.id())));
         Await.until(() -> processors(node).computing() == 1
                 && node.parts()
+                        .base()
                         .functions()
                         .get(ComputingCallsTestCalls.FIRST.id())
                         .profile()
@@ -247,7 +248,10 @@ class ComputingCallsTest {
                 node.spawn(ComputingCallsTestCalls.loads(true)).outcome());
         JoinHandle<Void> next = node.spawn(call);
         Await.until(() -> queue(node).read(CallQueue::waitingCalls).stream()
-                .anyMatch(each -> Waiting.describe(each).contains("HYP-RUN-015")));
+                .anyMatch(each -> new Waiting(
+                                queue(node), node.parts().executions().processors())
+                        .describe(each)
+                        .contains("HYP-RUN-015")));
         HELD_NODES.clear();
         next.join();
     }
@@ -277,7 +281,7 @@ class ComputingCallsTest {
                     each.parts().executions().isIdle(null) && processors(each).computing() == 0);
             assertEquals(0, queue(each).load());
         }
-        Await.until(() -> caller.peers().destinations().all().stream().allMatch(each -> each.load() == 0));
+        Await.until(() -> caller.parts().routing().destinations().all().stream().allMatch(each -> each.load() == 0));
         for (int i = 0; i < CALLS; i++) {
             if (calls.get(i).outcome() instanceof Outcome.Failed<?>(var _, Failure why)) {
                 assertTrue(runs.get(i) <= (why.mayHaveRun() ? 1 : 0), why::toString);

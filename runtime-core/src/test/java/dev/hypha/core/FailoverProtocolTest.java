@@ -277,7 +277,7 @@ class FailoverProtocolTest extends ChannelProtocolFixture {
     }
 
     private ByteBuffer encoded(String state) {
-        var out = new dev.hypha.spi.WireWriter(node.parts().values(), ByteBuffer.allocate(64));
+        var out = new dev.hypha.spi.WireWriter(node.parts().base().values(), ByteBuffer.allocate(64));
         out.writeValue(state);
         return out.buffer().flip();
     }
@@ -384,7 +384,7 @@ class FailoverProtocolTest extends ChannelProtocolFixture {
             @Override
             public synchronized void keep(TaskId task, Call<?> call, ByteBuffer checkpoint) {
                 told.add(task.sequence() + " " + call.function().name() + " "
-                        + new WireReader(node.parts().values(), checkpoint).readValue());
+                        + new WireReader(node.parts().base().values(), checkpoint).readValue());
             }
 
             @Override

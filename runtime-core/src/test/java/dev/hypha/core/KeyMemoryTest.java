@@ -51,14 +51,24 @@ class KeyMemoryTest {
         try (Node node = TestNodes.node("node", new FakeTransport(new FakeTransport.Network()), NodeOptions.DEFAULT)) {
             KeyedOutcomes keys = new KeyedOutcomes(1_000);
             SpawnedCall<byte[]> call = new SpawnedCall<>(
-                    TestFunctionsCalls.echo(new byte[0]).idempotencyKey("page"), node.parts(), 1, null, false);
+                    TestFunctionsCalls.echo(new byte[0]).idempotencyKey("page"),
+                    node.parts().dispatcher(),
+                    1,
+                    null,
+                    false);
             LocalExecution first = new LocalExecution(
-                    node.parts(), node.parts().classPath(), call, call.call().arguments());
+                    node.parts().executions().host(),
+                    node.parts().base().classPath(),
+                    call,
+                    call.call().arguments());
             assertTrue(keys.isFirst(first));
             keys.ended(first, new byte[2_000], null);
 
             LocalExecution repeated = new LocalExecution(
-                    node.parts(), node.parts().classPath(), call, call.call().arguments());
+                    node.parts().executions().host(),
+                    node.parts().base().classPath(),
+                    call,
+                    call.call().arguments());
             call.goesTo(repeated);
             assertFalse(keys.isFirst(repeated));
             Failure failure =

@@ -67,7 +67,7 @@ class LongQueuesTest {
 
     @Test
     void everyCallThatWaitsForNodesIsWokenOnce() {
-        Destinations destinations = node.peers().destinations();
+        Destinations destinations = node.parts().routing().destinations();
         AtomicInteger woken = new AtomicInteger();
         for (int i = 0; i < CALLS; i++) {
             destinations.whenChangedSince(destinations.viewNumber(), woken::incrementAndGet, TimeUnit.HOURS.toNanos(1));
@@ -98,13 +98,13 @@ class LongQueuesTest {
     void timersGoOnAfterErrors() throws InterruptedException {
         CountDownLatch ticks = new CountDownLatch(3);
         CountDownLatch once = new CountDownLatch(2);
-        node.parts().timers().everyMillis(1, () -> {
+        node.parts().base().timers().everyMillis(1, () -> {
             if (ticks.getCount() > 0) {
                 ticks.countDown();
                 throw new StackOverflowError();
             }
         });
-        var unusedTimer = node.parts().timers().afterMillis(1, () -> {
+        var unusedTimer = node.parts().base().timers().afterMillis(1, () -> {
             once.countDown();
             if (once.getCount() > 0) {
                 throw new OutOfMemoryError("for a moment");

@@ -41,6 +41,7 @@ class NoSlotIsFreeWhileCallsWaitTest {
         start(2 + random.nextInt(3), random);
         if (seed % 3 == 0) { // a busy machine makes any function look as if it computes
             nodes.forEach(each -> each.parts()
+                    .base()
                     .functions()
                     .get(HeldFunctionsCalls.HOLD.id())
                     .profile()
@@ -150,7 +151,7 @@ class NoSlotIsFreeWhileCallsWaitTest {
 
     private static String describe(Node node) {
         NodeQueue queue = node.parts().executions().queue();
-        return node.id() + " " + node.parts().executions().slots() + ", waiting: "
+        return node.id() + " " + NodeLoad.slotsOf(node.parts().executions().queue()) + ", waiting: "
                 + queue.read(CallQueue::backlogs).stream()
                         .map(each -> each.calls() + " of " + each.first().caller() + " for " + each.obstacle())
                         .toList();

@@ -80,7 +80,10 @@ final class NodeTest {
             Runnable failing = () -> {
                 throw new OutOfMemoryError("for a moment");
             };
-            late.peers().destinations().whenChanged(failing, Duration.ofHours(1).toNanos());
+            late.parts()
+                    .routing()
+                    .destinations()
+                    .whenChanged(failing, Duration.ofHours(1).toNanos());
             assertThrows(OutOfMemoryError.class, () -> late.peers().add(endpoint));
             late.peers().add(endpoint);
             assertTrue(late.peers().awaitConnected(Duration.ofMinutes(1)));
@@ -122,14 +125,15 @@ final class NodeTest {
 
     @Test
     void whatIsUnderWayAtANodeThatIsRemovedComesToItsEnd() throws InterruptedException {
-        CallerLink link = Objects.requireNonNull(caller.peers().linkTo(new NodeId("worker")));
+        CallerLink link =
+                Objects.requireNonNull(caller.parts().routing().destinations().linkTo(new NodeId("worker")));
         JoinHandle<Void> underWay = caller.spawn(TestFunctionsCalls.sleep(2_000).on(THERE));
         while (worker.tasks().isEmpty()) {
             Thread.onSpinWait();
         }
         caller.peers().remove(endpoint);
         assertEquals(1, caller.peers().outstanding());
-        assertNull(caller.peers().linkTo(new NodeId("worker")));
+        assertNull(caller.parts().routing().destinations().linkTo(new NodeId("worker")));
         Outcome<Void> outcome = underWay.outcome();
         assertInstanceOf(Outcome.Success.class, outcome, outcome::toString);
         assertTrue(Quiet.await(Duration.ofSeconds(20), link::isClosed));
@@ -251,7 +255,7 @@ final class NodeTest {
         while (worker.tasks().stream().noneMatch(task -> task.state() == TaskInfo.State.RUNNING)) {
             Thread.onSpinWait();
         }
-        worker.parts().transport().close();
+        worker.parts().base().transport().close();
         assertEquals(
                 new Failure.Lost(new NodeId("worker")),
                 assertInstanceOf(Outcome.Failed.class, handle.outcome()).failure());

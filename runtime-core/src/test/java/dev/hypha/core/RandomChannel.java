@@ -57,7 +57,12 @@ final class RandomChannel {
 
     private int write(byte[] content) throws InterruptedException {
         Random random = new Random(seed + 1);
-        ChannelSender sender = test.near.parts().channels().send(new ChannelAddress(test.far.id(), name), writerOwner);
+        ChannelSender sender = test.near
+                .parts()
+                .executions()
+                .host()
+                .channels()
+                .send(new ChannelAddress(test.far.id(), name), writerOwner);
         int at = 0;
         try {
             while (at < total) {
@@ -82,7 +87,8 @@ final class RandomChannel {
     private int read(byte[] content) throws InterruptedException {
         Random random = new Random(seed + 2);
         pause(random);
-        ChannelReceiver receiver = test.far.parts().channels().receive(name, readerOwner);
+        ChannelReceiver receiver =
+                test.far.parts().executions().host().channels().receive(name, readerOwner);
         int stopAt = readerEnd == End.STOPS_EARLY ? 1 + random.nextInt(total) : Integer.MAX_VALUE;
         int at = 0;
         while (at < stopAt) {

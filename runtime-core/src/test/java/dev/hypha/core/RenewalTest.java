@@ -105,7 +105,7 @@ final class RenewalTest {
     }
 
     private CallerLink link() {
-        CallerLink link = caller.peers().linkTo(new NodeId("worker"));
+        CallerLink link = caller.parts().routing().destinations().linkTo(new NodeId("worker"));
         if (link == null) {
             throw new AssertionError("not connected");
         }

@@ -16,14 +16,16 @@ import org.jspecify.annotations.Nullable;
 /// A call that exists only to own the ends of channels.
 final class TestOwner extends Execution {
     private final Callers callers;
+    private final NodeQueue queue;
 
     TestOwner(Node node) {
         this(node, Callers.NONE);
     }
 
     TestOwner(Node node, Callers callers) {
-        super(node.parts(), node.parts().classPath());
+        super(node.parts().executions().host(), node.parts().base().classPath(), false);
         this.callers = callers;
+        this.queue = node.parts().executions().queue();
     }
 
     /// Ends the call, as when its function returns.
@@ -85,7 +87,7 @@ final class TestOwner extends Execution {
 
     @Override
     public NodeId caller() {
-        return node.id();
+        return node();
     }
 
     @Override
@@ -98,7 +100,7 @@ final class TestOwner extends Execution {
 
     @Override
     Caller queuedBy() {
-        return node.executions().queue().own;
+        return queue.own;
     }
 
     @Override
@@ -120,8 +122,13 @@ final class TestOwner extends Execution {
     }
 
     @Override
-    TaskDetails details() {
-        return TaskDetails.of(this, false, Optional.empty(), new TaskDetails.Checkpoints(false, false));
+    boolean detached() {
+        return false;
+    }
+
+    @Override
+    boolean hasCheckpoint() {
+        return false;
     }
 
     @Override

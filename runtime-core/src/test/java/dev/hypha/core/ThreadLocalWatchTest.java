@@ -29,8 +29,9 @@ class ThreadLocalWatchTest {
         try (LogLines log = new LogLines();
                 Node node =
                         TestNodes.node("worker", new FakeTransport(new FakeTransport.Network()), NodeOptions.DEFAULT)) {
-            node.parts().timers().close(); // so that only this test looks
-            ThreadLocalWatch watch = new ThreadLocalWatch(node.parts());
+            node.parts().base().timers().close(); // so that only this test looks
+            ThreadLocalWatch watch =
+                    new ThreadLocalWatch(node.id(), node.parts().executions());
             sample(node, watch, 64);
             assertEquals(List.of(), log.with("HYP-RUN-020"));
             for (int i = 0; i < 70; i++) {
