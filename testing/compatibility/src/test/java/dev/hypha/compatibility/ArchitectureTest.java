@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// No module uses the `internal` packages of another one, no new cycle between packages appears, and each [Mechanism]
-/// exists once. [Boundaries] describes the form of the two lists of exceptions.
+/// No module uses the `internal` packages of another one, no new cycle between packages appears, the core keeps its
+/// layers, and each [Mechanism] exists once. [Boundaries] describes the form of the two lists of exceptions.
 class ArchitectureTest {
     /// A package or a class, and the modules that may use it. Give each line its reason.
     private static final String SHARED_INTERNALS = """
@@ -124,6 +124,15 @@ class ArchitectureTest {
     }
 
     @Test
+    void theCoreHasNoCycleOfMoreThanThirtyClasses() {
+        assertTrue(HYPHA.modules().contains("runtime-core"), HYPHA.modules()::toString);
+        assertEquals(
+                "",
+                String.join("\n", HYPHA.classCycles("runtime-core", 30)),
+                "see the layers in the package comment of dev.hypha.core");
+    }
+
+    @Test
     void noMechanismHasASecondCopy() throws IOException {
         List<Path> product = SourceFiles.below(Checkout.root())
                 .filter(file -> Checkout.root()
@@ -188,6 +197,22 @@ class ArchitectureTest {
         assertTrue(cycles.getFirst().contains("dev.hypha.c.C"), cycles::toString);
         assertEquals(List.of(), crossed.cycles("c: a"));
         assertEquals(List.of("nothing needs the exception 'c: b'; remove it"), crossed.cycles("c: a b"));
+    }
+
+    @Test
+    void aCycleOfClassesIsReportedIfItIsTooLarge() throws IOException {
+        write("shop", "a.Above", "a.A");
+        write("shop", "a.A", "a.B");
+        write("shop", "a.B", "a.A", "b.C");
+        write("shop", "b.C", "b.Below");
+        write("shop", "b.C$Nested", "a.B");
+        write("shop", "b.Below");
+        Boundaries crossed = written();
+
+        assertEquals(
+                List.of("3 classes form a cycle, but at most 2 may: [a.A, a.B, b.C]"), crossed.classCycles("shop", 2));
+        assertEquals(List.of(), crossed.classCycles("shop", 3));
+        assertEquals(List.of(), crossed.classCycles("till", 2));
     }
 
     /// Writes a class that has a field of each type that it uses.

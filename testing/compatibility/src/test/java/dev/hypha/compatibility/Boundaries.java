@@ -108,7 +108,7 @@ final class Boundaries {
             if (user.equals(modules.get(target)) || !(target.getPackageName() + ".").contains(".internal.")) {
                 continue;
             }
-            String type = shortName(target.getName()).replaceFirst("\\$.*", "");
+            String type = topLevelOf(target);
             List<Pair> matching = allowed.stream()
                     .filter(pair -> pair.left().equals(type) || pair.left().equals(packageOf(target)))
                     .filter(pair -> pair.right().equals(user) || pair.right().equals(ANY_MODULE))
@@ -139,6 +139,45 @@ final class Boundaries {
         }
         violations.addAll(rule.evaluate(classes).getFailureReport().getDetails());
         return violations;
+    }
+
+    /// Finds the groups of classes in a module that all depend on each other, and are too large. A nested class
+    /// counts as a part of its top-level class.
+    List<String> classCycles(String module, int classesMax) {
+        Map<String, Set<String>> uses = new HashMap<>();
+        classes.stream()
+                .filter(type -> module.equals(modules.get(type)))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(each -> module.equals(modules.get(target(each))))
+                .forEach(each -> uses.computeIfAbsent(topLevelOf(each.getOriginClass()), _ -> new TreeSet<>())
+                        .add(topLevelOf(target(each))));
+        Map<String, Set<String>> reaches = new HashMap<>();
+        uses.keySet().forEach(type -> reaches.put(type, reachableFrom(type, uses)));
+        return reaches.keySet().stream()
+                .map(type -> reaches.get(type).stream()
+                        .filter(other -> reaches.getOrDefault(other, Set.of()).contains(type))
+                        .toList())
+                .filter(cycle -> cycle.size() > classesMax)
+                .map(cycle -> cycle.size() + " classes form a cycle, but at most " + classesMax + " may: " + cycle)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static Set<String> reachableFrom(String start, Map<String, Set<String>> uses) {
+        Set<String> reached = new TreeSet<>();
+        List<String> open = new ArrayList<>(List.of(start));
+        while (!open.isEmpty()) {
+            String next = open.removeLast();
+            if (reached.add(next)) {
+                open.addAll(uses.getOrDefault(next, Set.of()));
+            }
+        }
+        return reached;
+    }
+
+    private static String topLevelOf(JavaClass type) {
+        return shortName(type.getName()).replaceFirst("\\$.*", "");
     }
 
     private static DescribedPredicate<JavaClass> isIn(String name) {
