@@ -176,13 +176,15 @@ final class Balancing {
         NodeSearch search = call.extras().search();
         if (!move.fromFull()) {
             search.directTo(move.to());
-        } else if (destinations.roomFor(call, move.from(), this::isBusy) instanceof Destination other) {
+        } else {
+            @Nullable Destination other = destinations.roomFor(call, move.from(), this::isBusy);
+            if (other == null) {
+                add(call, move.from(), true);
+                return;
+            }
             if (search.refusingNodes().contains(other.info().id())) { // else it would be placed where it waits
                 search.directTo(other.info().id());
             }
-        } else {
-            add(call, move.from(), true);
-            return;
         }
         boolean isTaken = switch (call.target()) {
             case CallerLink link -> call.takeBack(link) || link.outgoing().takeBackHeld(call);

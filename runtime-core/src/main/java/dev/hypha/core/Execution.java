@@ -401,12 +401,14 @@ abstract class Execution
 
     /// Its place within the limit of its function; null for quick calls.
     final ConcurrencyLimit.@Nullable Turn turn() {
-        return ticket instanceof Ticket<Execution> held ? held.turn() : null;
+        @Nullable Ticket<Execution> held = ticket;
+        return held != null ? held.turn() : null;
     }
 
     /// Its use of processors; null if that is not measured.
     final @Nullable Usage<Execution> usage() {
-        return ticket instanceof Ticket<Execution> held ? held.usage() : null;
+        @Nullable Ticket<Execution> held = ticket;
+        return held != null ? held.usage() : null;
     }
 
     final Needs needs() {

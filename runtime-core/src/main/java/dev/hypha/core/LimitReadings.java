@@ -78,8 +78,10 @@ final class LimitReadings implements Readings {
     public Blocker blockerOf(FunctionProfile function) {
         List<Execution> calls = running(function::equals);
         Set<@Nullable Object> blockers = Collections.newSetFromMap(new IdentityHashMap<>());
-        calls.forEach(
-                each -> blockers.add(each.thread() instanceof Thread thread ? LockSupport.getBlocker(thread) : null));
+        for (Execution each : calls) {
+            @Nullable Thread thread = each.thread();
+            blockers.add(thread == null ? null : LockSupport.getBlocker(thread));
+        }
         if (blockers.size() == 1 && !blockers.contains(null)) {
             return Blocker.SHARED;
         }
@@ -89,9 +91,10 @@ final class LimitReadings implements Readings {
     }
 
     private boolean needsNoOtherCall(Execution call) {
+        @Nullable Thread thread = call.thread();
         return Sampling.isComputing(call)
                 || waitsForProgram(call)
-                || (call.thread() instanceof Thread thread && JvmReadings.OF_THIS_JVM.waitsForNetwork(thread));
+                || (thread != null && JvmReadings.OF_THIS_JVM.waitsForNetwork(thread));
     }
 
     /// Finds out which of some functions wait for programs, and whether more fit, unless that was just done.
@@ -176,7 +179,8 @@ final class LimitReadings implements Readings {
 
     /// The stack is a guess, for programs that were not started through the call.
     private boolean waitsForProgram(Execution call) {
+        @Nullable Thread thread = call.thread();
         return !call.host.programs().runningOf(call).isEmpty()
-                || (call.thread() instanceof Thread thread && JvmReadings.OF_THIS_JVM.waitsForProgram(thread));
+                || (thread != null && JvmReadings.OF_THIS_JVM.waitsForProgram(thread));
     }
 }

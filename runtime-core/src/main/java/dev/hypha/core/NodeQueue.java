@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// The lock and the clock of a node's [CallQueue], and the way around it for quick calls. Thread-safe.
 final class NodeQueue implements ExecutionHost.Grants {
@@ -153,7 +154,8 @@ final class NodeQueue implements ExecutionHost.Grants {
     void consented(List<? extends Execution> calls) {
         change((_, now) -> {
             for (Execution each : calls) {
-                if (each.ticket instanceof Ticket<Execution> ticket) {
+                @Nullable Ticket<Execution> ticket = each.ticket;
+                if (ticket != null) {
                     queue.consented(ticket, now);
                 }
             }
@@ -190,7 +192,8 @@ final class NodeQueue implements ExecutionHost.Grants {
 
     /// Passes the turn of a call on, because it waits for other calls or is abandoned.
     void endTurn(Execution call) {
-        if (call.ticket instanceof Ticket<Execution> ticket && ticket.turn() != null) {
+        @Nullable Ticket<Execution> ticket = call.ticket;
+        if (ticket != null && ticket.turn() != null) {
             synchronized (this) {
                 queue.limits().endTurn(ticket, System.nanoTime());
             }
@@ -203,7 +206,8 @@ final class NodeQueue implements ExecutionHost.Grants {
     @Override
     public void functionEnded(Execution call) {
         synchronized (this) {
-            if (call.ticket instanceof Ticket<Execution> ticket) {
+            @Nullable Ticket<Execution> ticket = call.ticket;
+            if (ticket != null) {
                 call.manyFollow = queue.functionEnded(ticket, System.nanoTime());
                 if (!ticket.hasResources()) {
                     drop(call);
@@ -228,7 +232,8 @@ final class NodeQueue implements ExecutionHost.Grants {
     }
 
     private void drop(Execution call) {
-        if (call.ticket instanceof Ticket<Execution> ticket) {
+        @Nullable Ticket<Execution> ticket = call.ticket;
+        if (ticket != null) {
             queue.leave(ticket, System.nanoTime());
             call.ticket = null;
         }

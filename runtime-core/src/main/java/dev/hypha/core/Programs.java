@@ -51,7 +51,8 @@ final class Programs {
 
     /// The process ids of the programs that a call has started, and that still run.
     List<Long> runningOf(Execution call) {
-        return running.get(call) instanceof ProcessTrees trees ? trees.running() : List.of();
+        @Nullable ProcessTrees trees = running.get(call);
+        return trees != null ? trees.running() : List.of();
     }
 
     /// Kills the programs of a call that was asked to stop, without waiting. An interrupt does not end a read of

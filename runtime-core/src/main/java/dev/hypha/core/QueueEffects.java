@@ -46,9 +46,8 @@ final class QueueEffects implements Effects<Execution> {
             call.reportDequeued();
             executions.admission().startThread(call);
         };
-        if (call.ticket instanceof Ticket<Execution> ticket
-                && ticket.hasResources()
-                && !call.state().holds(CalleeState.RESOURCES)) {
+        @Nullable Ticket<Execution> ticket = call.ticket;
+        if (ticket != null && ticket.hasResources() && !call.state().holds(CalleeState.RESOURCES)) {
             call.resourcesChanged(true);
             call.state().hold(CalleeState.RESOURCES);
         }

@@ -11,6 +11,7 @@ import dev.hypha.transport.FrameType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Turns what the queue decides about the consents of one caller into frames: QUEUED, STARTED, PROCEED and ROOM.
 /// Only this class knows what older callers lack. Used by the thread that performs the [QueueEffects], unless a
@@ -67,7 +68,8 @@ final class StartConsent {
     void proceed(IdRing<RemoteExecution> calls, long first, int count) {
         List<RemoteExecution> asked = new ArrayList<>(count);
         for (int each = 0; each < count; each++) {
-            if (calls.get(first + each) instanceof RemoteExecution call && call.belief() == Belief.ASKED) {
+            @Nullable RemoteExecution call = calls.get(first + each);
+            if (call != null && call.belief() == Belief.ASKED) {
                 call.believed = Belief.STARTED;
                 asked.add(call);
             }
