@@ -70,6 +70,13 @@
       <version>${slf4j.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- For @GuardedBy. Keep it out of the API: javac -Xlint warns of an annotation whose class it lacks. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- For TaskLogAppender. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -1,12 +1,12 @@
 package dev.hypha.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.Strategy;
 import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.scheduling.Balancer;
-import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.transport.Features;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelException;
 import dev.hypha.ChannelReceiver;
@@ -18,7 +19,6 @@ import dev.hypha.core.internal.channels.RemoteChannelWriter;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
-import dev.hypha.core.internal.support.GuardedBy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.support.GuardedBy;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.hypha.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.frames.FactsFrame;
-import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;

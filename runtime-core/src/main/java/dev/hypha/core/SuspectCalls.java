@@ -1,10 +1,10 @@
 package dev.hypha.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.scheduling.SuspectGroup;
-import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

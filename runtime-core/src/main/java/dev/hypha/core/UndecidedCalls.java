@@ -1,10 +1,10 @@
 package dev.hypha.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.support.FunctionNames;
-import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;

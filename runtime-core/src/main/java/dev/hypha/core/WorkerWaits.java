@@ -1,12 +1,12 @@
 package dev.hypha.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.RetryPolicy;
 import dev.hypha.core.internal.caller.WaitReason;
 import dev.hypha.core.internal.support.FunctionNames;
-import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;

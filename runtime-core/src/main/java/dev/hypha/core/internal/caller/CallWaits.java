@@ -1,6 +1,6 @@
 package dev.hypha.core.internal.caller;
 
-import dev.hypha.core.internal.support.GuardedBy;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.hypha.core.internal.caller;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.code.Abilities;
-import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.placement.Placer;
 import java.time.Duration;
@@ -63,8 +63,7 @@ public final class DrainedNodes {
                                 || each.abilities.lacking(call.function().id()) == null));
     }
 
-    @GuardedBy("this")
-    private boolean isRecent(NodeId node, Duration within) {
+    private synchronized boolean isRecent(NodeId node, Duration within) {
         @Nullable Long left = leftNanos.get(node);
         return left == null || System.nanoTime() - left < TimeLimit.saturatedNanos(within);
     }

@@ -1,6 +1,6 @@
 package dev.hypha.core.internal.caller;
 
-import dev.hypha.core.internal.support.GuardedBy;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.spi.internal.NodeThread;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.FrameWriter;

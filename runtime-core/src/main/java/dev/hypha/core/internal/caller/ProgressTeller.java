@@ -1,9 +1,9 @@
 package dev.hypha.core.internal.caller;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.JoinHandle;
 import dev.hypha.Progress;
 import dev.hypha.core.internal.inspection.Listeners;
-import dev.hypha.core.internal.support.GuardedBy;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;

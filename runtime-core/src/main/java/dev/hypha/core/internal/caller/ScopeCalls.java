@@ -1,12 +1,12 @@
 package dev.hypha.core.internal.caller;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.Call;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope.Counts;
 import dev.hypha.Outcome;
 import dev.hypha.Progress;
 import dev.hypha.core.internal.callee.RunningCall;
-import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.NodeThread;
 import dev.hypha.spi.internal.OnceLog;
@@ -235,6 +235,7 @@ final class ScopeCalls<R> {
         return !cancelled;
     }
 
+    @GuardedBy("this")
     private boolean isFull(int held) {
         if (window.isAdaptive() && step.isOver()) {
             step = TimeLimit.of(ScopeWindow.STEP);
@@ -247,6 +248,7 @@ final class ScopeCalls<R> {
         return window.isFull(held);
     }
 
+    @GuardedBy("this")
     private TimeLimit untilNextStep() {
         return window.isAdaptive() && !cancelled ? step : TimeLimit.NONE;
     }
@@ -279,8 +281,11 @@ final class ScopeCalls<R> {
 
     /// A call of the scope, unless a fixed window is all that holds further ones back.
     synchronized Optional<Call<R>> heldUpByWorkers() {
+        if (cancelled) {
+            return Optional.empty();
+        }
         return running.stream()
-                .filter(each -> !cancelled && (window.isAdaptive() || each.handle.waitsToStart()))
+                .filter(each -> window.isAdaptive() || each.handle.waitsToStart())
                 .findFirst()
                 .map(each -> each.handle.call());
     }
@@ -314,7 +319,7 @@ final class ScopeCalls<R> {
     ///
     /// @param includesFunctions whether to wait for nested calls too, and for functions whose calls have an outcome
     void awaitEnd(boolean includesFunctions) {
-        awaitWhile(() -> !running.isEmpty(), () -> TimeLimit.NONE);
+        awaitWhile(this::hasRunning, () -> TimeLimit.NONE);
         if (includesFunctions && !NodeThread.isCurrent()) {
             TimeLimit notable = TimeLimit.of(NOTABLE_WAIT);
             awaitWhile(() -> !unsettled.isEmpty(), () -> abandonment.orSooner(notable));
@@ -325,6 +330,10 @@ final class ScopeCalls<R> {
         if (known != null) {
             known.close();
         }
+    }
+
+    private synchronized boolean hasRunning() {
+        return !running.isEmpty();
     }
 
     /// An interrupt does not end the wait, but is kept for later code.

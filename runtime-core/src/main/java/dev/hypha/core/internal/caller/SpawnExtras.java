@@ -1,11 +1,11 @@
 package dev.hypha.core.internal.caller;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
-import dev.hypha.core.internal.support.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.placement.internal.SpreadCounts;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.hypha.core.internal.caller;
 
-import dev.hypha.core.internal.support.GuardedBy;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.core.internal.support.TimeLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -50,7 +50,7 @@ public final class StartRate {
 
     /// The starts of the attempts that are over, and whose permits have not returned.
     @GuardedBy("this")
-    private final Queue<Long> endTimesNanos = new PriorityQueue<>((first, second) -> Long.signum(first - second));
+    private final Queue<Long> pastStartsNanos = new PriorityQueue<>((first, second) -> Long.signum(first - second));
 
     @GuardedBy("this")
     private long nextStartNanos;
@@ -88,8 +88,8 @@ public final class StartRate {
     /// @return whether another turn must follow
     public synchronized boolean turn(long now) {
         openPermits.removeIf(each -> leavesOpen(each, now));
-        while (!endTimesNanos.isEmpty() && now - endTimesNanos.element() >= periodNanos) {
-            endTimesNanos.remove();
+        while (!pastStartsNanos.isEmpty() && now - pastStartsNanos.element() >= periodNanos) {
+            pastStartsNanos.remove();
         }
         if (now - nextStartNanos > 2 * turnNanos()) {
             nextStartNanos = now - 2 * turnNanos(); // a late turn catches up, but idle time is not saved for a burst
@@ -97,7 +97,7 @@ public final class StartRate {
         while (!waiting.isEmpty()) {
             Attempt first = waiting.element();
             if (!first.isOver()) {
-                if (now - nextStartNanos < 0 || openPermits.size() + endTimesNanos.size() >= starts) {
+                if (now - nextStartNanos < 0 || openPermits.size() + pastStartsNanos.size() >= starts) {
                     break;
                 }
                 openPermits.add(new Permit(first, now + turnNanos()));
@@ -110,9 +110,9 @@ public final class StartRate {
         return turning;
     }
 
-    private boolean leavesOpen(Permit permit, long now) {
+    private synchronized boolean leavesOpen(Permit permit, long now) {
         if (permit.attempt.isOver()) {
-            endTimesNanos.add(permit.startNanos);
+            pastStartsNanos.add(permit.startNanos);
             return true;
         }
         if (permit.attempt.waitsToStart()) {
