@@ -2,7 +2,6 @@ package dev.hypha.core;
 
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelInlets;
-import dev.hypha.core.internal.code.Agreements;
 import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.ControlFlags;

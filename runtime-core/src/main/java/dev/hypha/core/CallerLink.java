@@ -4,7 +4,6 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelLink;
 import dev.hypha.core.internal.channels.ChannelOutlets;
-import dev.hypha.core.internal.code.Agreements;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FunctionsFrame;
