@@ -5,11 +5,21 @@
   traits: [SEVERAL_TEXT_FILES]
   todayWith: decimal-by=file plus=text
   example: {kind: PARTITIONS, seed: 4}
+- release: c18b575 # where it read `+5` as a number too
+  upgrading: SQL judged the numbers of each file by themselves
+  traits: [SEVERAL_TEXT_FILES]
+  todayWith: decimal-by=file
+  example: {kind: TABLES, seed: 385}
 - release: c18b575
   upgrading: a sign in its cells could become the separator of a file
   traits: [OTHER_SEPARATOR_IN_CELL]
   releaseWith: separator=DRAWN
   example: {kind: TABLES, seed: 29}
+- release: c18b575
+  upgrading: an empty cell between tabs could shift the rest of its row
+  traits: [EMPTY_CELL_BETWEEN_TABS]
+  releaseWith: separator=DRAWN
+  example: {kind: TABLES, seed: 485}
 - release: c18b575
   upgrading: a value that is not of its declared type
   traits: [DECLARED_TYPE]

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Compares today's result for one input with those of the releases that can run it.
 record SeedComparison(Set<Trait> traits, List<String> releases, Versions versions) {
@@ -60,7 +61,12 @@ record SeedComparison(Set<Trait> traits, List<String> releases, Versions version
     }
 
     private static String options(List<AcceptedDifference> entries, Function<AcceptedDifference, String> part) {
-        return entries.stream().map(part).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
+        return entries.stream()
+                .map(part)
+                .flatMap(each -> Stream.of(each.split(" ")))
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(" "));
     }
 
     private boolean anyReleaseEqualsToday() throws IOException {

@@ -12,6 +12,8 @@ public sealed interface SeedInput permits TableInput, StreamInput, WorkflowInput
     enum Trait {
         /// A cell of CSV has a sign that separates the cells of other files.
         OTHER_SEPARATOR_IN_CELL,
+        /// A row has two tabs with nothing between them.
+        EMPTY_CELL_BETWEEN_TABS,
         /// The type of a column is declared.
         DECLARED_TYPE,
         /// The table has more than one file of CSV or JSON.

@@ -117,6 +117,9 @@ public record TableInput(Query query, boolean isInBucket, Set<Trait> ownTraits, 
                 && SEPARATORS.keySet().stream().filter(content::contains).count() > 1) {
             all.add(Trait.OTHER_SEPARATOR_IN_CELL);
         }
+        if (separator().isPresent() && content.contains("\t\t")) {
+            all.add(Trait.EMPTY_CELL_BETWEEN_TABS);
+        }
         if (!query.declared.isEmpty()) {
             all.add(Trait.DECLARED_TYPE);
         }
