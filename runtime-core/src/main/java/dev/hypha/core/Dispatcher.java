@@ -213,6 +213,7 @@ final class Dispatcher {
         RetryPolicy policy = call.call().options().retry();
         AttemptHistory history = call.extras().history();
         history.retried();
+        call.extras().search().nextRound(); // a node that has refused the last attempt may be back
         call.observer.retried(why);
         placeAfter(
                 call,
