@@ -76,9 +76,7 @@ final class CallTimes {
         }
         longestNanos = Math.max(longestNanos, nanos);
         recentNanos += recentNanos == 0 ? nanos : (nanos - recentNanos) / 2;
-        if (!hasQueued()) { // else it would creep up with each call that jumps the queue
-            supported = Math.max(supported, supportedBy((double) nanos, running));
-        }
+        supported = Math.max(supported, supportedBy((double) nanos, running));
     }
 
     /// By Little's law, twice the number of calls that would be slow.
@@ -100,7 +98,8 @@ final class CallTimes {
     /// @param hadArrivals whether calls have started without waiting
     int adjust(int limit, int running, boolean hasBacklog, boolean hadArrivals) {
         isFlat = false;
-        if (lastRound instanceof Sample before) {
+        @Nullable Sample before = lastRound;
+        if (before != null) {
             if (!hasBacklog && running < limit) {
                 usualNanos = queuedWith > 0 ? usualNanos : before.mean();
                 endRounds();

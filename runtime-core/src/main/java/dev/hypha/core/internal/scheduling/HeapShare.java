@@ -23,7 +23,6 @@ final class HeapShare {
     private long liveBefore;
     private long usedBefore;
     private int calls;
-    private int callsOfLastReading;
 
     private @Nullable HeapTrial trial;
     private int lent;
@@ -43,7 +42,7 @@ final class HeapShare {
 
     private void begin(long used) {
         liveBefore = usedBefore = used;
-        calls = callsOfLastReading = 0;
+        calls = 0;
         trial = null;
         confirmations = 0;
         lent = 0;
@@ -54,7 +53,7 @@ final class HeapShare {
         heap = now;
         liveBefore = Math.min(liveBefore, now.live());
         usedBefore = Math.min(usedBefore, now.used());
-        callsOfLastReading = calls;
+
         calls = Math.max(calls, running);
     }
 
@@ -67,18 +66,15 @@ final class HeapShare {
         int byLive = fitting(SHARE, liveBefore, heap.live());
         // Blocked calls cause no collection, so their objects may fill the whole young generation unnoticed.
         boolean isFilling = heap.live() - liveBefore > SHARE / 2 * (heap.max() - liveBefore);
-        int fitting = (isFilling
+        return (isFilling
                         ? Math.min(byLive, Math.max(calls, fitting(SHARE_WITH_GARBAGE, liveBefore, heap.used())))
                         : byLive)
                 - lent;
-        return pooled ? Math.max(fitting, calls) : fitting;
     }
 
     /// How many fit even if none of the new objects is garbage.
     int surelyFitting() {
-        int fitting = fitting(SHARE, usedBefore, heap.used());
-        // New threads may still be building their values.
-        return pooled ? (int) ((long) fitting * callsOfLastReading / Math.max(1, calls)) : fitting;
+        return fitting(SHARE, usedBefore, heap.used());
     }
 
     /// Whether more calls like the running ones would just fit, if the new objects are garbage.

@@ -11,11 +11,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 /// |---|---|
 /// | calls take three times as long as with few ([CallTimes]) | halves or doubles after each round |
 /// | more of their programs are runnable than there are processors | shrinks by one |
-/// | it is not needed, or the function's calls or their programs use all processors | stays |
+/// | it is not reached, or the function's calls or their programs use all processors | stays |
 /// | the heap would not hold more calls ([HeapShare]), or the machine more programs | stays |
 /// | calls end, but too few yet to show that more would not queue ([CallTimes#supported]) | stays |
-/// | no call has ended in the half second since they piled up, and all only wait | grows fourfold |
-/// | all only wait, and more of them have taken no longer | doubles; grows fourfold if they take under 100 ms |
+/// | no call has ended in the half second since they piled up, or more have taken no longer; not pooled | grows
+/// fourfold |
 /// | otherwise | grows by a quarter |
 ///
 /// A full heap halves it. [Stalls] raise it while no call ends, because they may wait for each other.
@@ -70,7 +70,6 @@ final class LimitEstimate {
     private int toMeet;
 
     private boolean isMeeting;
-    private boolean hasMet;
 
     /// The part of the processors that the calls have recently left unused at the limit.
     private double idleShare;
@@ -81,16 +80,16 @@ final class LimitEstimate {
     private boolean hadProcessor;
     private boolean computed;
 
-    private long ticked;
-    private long adjusted;
-    private long raised;
-    private long reached;
-    private long renewed;
-    private long piledUp;
-    private long stepped;
-    private long arrived;
-    private long progressed;
-    private long lastEnd;
+    private long lastTickNanos;
+    private long lastAdjustmentNanos;
+    private long lastRaiseNanos;
+    private long lastReachedNanos;
+    private long lastRenewalNanos;
+    private long piledUpNanos;
+    private long lastSteadyStepNanos;
+    private long lastArrivalNanos;
+    private long lastProgressNanos;
+    private long silentSinceNanos;
 
     LimitEstimate(boolean pooled) {
         this.pooled = pooled;
@@ -104,16 +103,16 @@ final class LimitEstimate {
         running++;
         toMeet = Math.max(0, toMeet - 1);
         hadArrivals |= isNew;
-        arrived = isNew ? now : arrived;
+        lastArrivalNanos = isNew ? now : lastArrivalNanos;
         if (running > calls && isSteady(now)) {
             calls++;
-            stepped = now;
+            lastSteadyStepNanos = now;
         }
     }
 
     /// Returns how many calls are in the function now.
     int began(long now) {
-        lastEnd = begun == 0 ? now : lastEnd;
+        silentSinceNanos = begun == 0 ? now : silentSinceNanos;
         peak = Math.max(peak, ++begun);
         return begun;
     }
@@ -128,13 +127,13 @@ final class LimitEstimate {
         running--;
         begun--;
         times.add(nanos, beside, calls);
-        hasMet |= isMeeting && now - progressed < CAUTION_NANOS;
+
         toMeet = 0;
         isMeeting &= !hasRoom();
         hasEnds = true;
         escapes = 0;
-        progressed = now;
-        lastEnd = now;
+        lastProgressNanos = now;
+        silentSinceNanos = now;
         if (times.hasQueued()) { // so that the next batch does not begin with the overshoot of this one
             calls = Math.min(calls, Math.max(times.supported(), Math.max(processors, 2 * (running + 1))));
         }
@@ -161,16 +160,14 @@ final class LimitEstimate {
                 && (ticket.passesLimit
                         || (toMeet > 0 && running < heap.fittingOnce())
                         || (ticket.timeoutNanos != 0 && running < heap.barelyFitting() && isUrgent(ticket, now))
-                        || (ticket.function.waiting <= STEADY_WAITING_MAX
-                                && !ticket.function.computes()
-                                && isSteady(now)));
+                        || (ticket.function.waiting <= STEADY_WAITING_MAX && isSteady(now)));
     }
 
     private boolean isSteady(long now) {
-        boolean isKnown = times.longest() > 0 || now - piledUp >= CAUTION_NANOS;
+        boolean isKnown = times.longest() > 0 || now - piledUpNanos >= CAUTION_NANOS;
         return reason == LimitReason.GROWS
                 && !hasPrograms
-                && now - stepped >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
+                && now - lastSteadyStepNanos >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
     }
 
     /// Whether a longer wait could make a call miss its deadline. It waits for a hundredth of its time, in which the
@@ -196,11 +193,12 @@ final class LimitEstimate {
     /// Prepares for [#tick]s, because calls arrive.
     void watch(int nodeProcessors, long usedHeap, long now) {
         processors = nodeProcessors;
-        if (calls == 0 || now - reached >= FORGOTTEN_NANOS) {
+        if (calls == 0 || now - lastReachedNanos >= FORGOTTEN_NANOS) {
             forget(now);
         }
         renew(usedHeap, now);
-        ticked = adjusted = raised = arrived = stepped = progressed = now;
+        lastTickNanos =
+                lastAdjustmentNanos = lastRaiseNanos = lastArrivalNanos = lastSteadyStepNanos = lastProgressNanos = now;
     }
 
     private void forget(long now) {
@@ -209,7 +207,7 @@ final class LimitEstimate {
         reason = LimitReason.GROWS;
         heap = new HeapShare(pooled);
         gotError = hadFullHeap = false;
-        reached = now;
+        lastReachedNanos = now;
     }
 
     /// Forgets the times of earlier calls.
@@ -224,7 +222,7 @@ final class LimitEstimate {
             heap.renew(usedHeap);
         }
         hasEnds = false;
-        renewed = piledUp = now;
+        lastRenewalNanos = piledUpNanos = now;
     }
 
     /// Adjusts the limit if that is due.
@@ -232,14 +230,14 @@ final class LimitEstimate {
     /// @param othersCompute whether calls of other functions have computed, and so may be what fills the heap
     /// @return false if no call runs or waits, so that it needs no further ticks
     boolean tick(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
-        function.countCrowding(now - ticked, processors);
-        ticked = now;
+        function.countCrowding(now - lastTickNanos, processors);
+        lastTickNanos = now;
         computed |= function.load > 0;
         hadProcessor |= function.load < processors * Usage.PROCESSOR;
         if (!hasRoom()) {
             idleShare += (Math.max(0, 1 - (double) function.active / processors) - idleShare) / AVERAGED_TICKS;
         }
-        if (now - adjusted < PERIOD_NANOS) {
+        if (now - lastAdjustmentNanos < PERIOD_NANOS) {
             return true;
         }
         if (running == 0 && peak == 0 && function.waiting == 0) {
@@ -249,21 +247,22 @@ final class LimitEstimate {
             adjust(function, readings, othersCompute, now);
         }
 
-        adjusted = now;
+        lastAdjustmentNanos = now;
         peak = begun;
         hadArrivals = hadProcessor = computed = false;
         return true;
     }
 
     private void adjust(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
-        boolean isReached = Math.max(peak, running) >= calls;
+        boolean isReached = isReached();
         Readings.HeapBytes bytes = readings.heap();
         if (isReached || function.waiting > 0) {
-            reached = renewed = now;
-        } else if (now - reached >= FORGOTTEN_NANOS) {
+            lastReachedNanos = lastRenewalNanos = now;
+        } else if (now - lastReachedNanos >= FORGOTTEN_NANOS) {
             forget(now);
             renew(bytes.used(), now);
-        } else if (now - renewed >= PATIENCE_NANOS || now - Math.max(arrived, reached) >= CAUTION_NANOS) {
+        } else if (now - lastRenewalNanos >= PATIENCE_NANOS
+                || now - Math.max(lastArrivalNanos, lastReachedNanos) >= CAUTION_NANOS) {
             renew(bytes.used(), now);
         }
         if (othersCompute && !function.computes()) {
@@ -272,7 +271,7 @@ final class LimitEstimate {
         heap.read(bytes, peak);
         calls = Math.max(1, calls - heap.judge(peak, now));
 
-        if (!followsTimes(function, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
+        if (!followsTimes(function, now) && isReached() && 2 * peak > running) {
             reason = grow(function, readings, now);
         } else if (!isReached && function.waiting > 0) {
             calls = Math.min(
@@ -281,16 +280,16 @@ final class LimitEstimate {
         }
 
         if (2 * begun <= running) {
-            piledUp = now; // their arguments are still being decoded
+            piledUpNanos = now; // their arguments are still being decoded
         }
         if (!isReached) {
-            progressed = now;
+            lastProgressNanos = now;
         }
     }
 
     /// For how long the limit has been reached without an end or a raise. Known only at an adjustment, and else 0.
     long stalledNanos(long now) {
-        return now == adjusted ? now - progressed : 0;
+        return now == lastAdjustmentNanos ? now - lastProgressNanos : 0;
     }
 
     int escapes() {
@@ -301,11 +300,6 @@ final class LimitEstimate {
         return times.recent();
     }
 
-    /// Whether calls have once ended just after the rest of their batch had started.
-    boolean hasMet() {
-        return hasMet;
-    }
-
     /// Once until calls end, because they may as well wait for a resource, and more may keep arriving.
     boolean heapHoldsMeetingOf(int more) {
         return reason == LimitReason.HEAP && !pooled && !isMeeting && more > 0 && heap.holds(running, more);
@@ -314,7 +308,7 @@ final class LimitEstimate {
     void beginMeeting(int more, long now) {
         isMeeting = true;
         toMeet = more;
-        progressed = now;
+        lastProgressNanos = now;
     }
 
     void raiseByAnEighth(long now) {
@@ -323,18 +317,17 @@ final class LimitEstimate {
         raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
     }
 
-    /// Calls that arrive one by one get twice the room that they use.
-    private boolean isNeeded() {
-        return Math.max(peak, running) >= calls || (hadArrivals && 2 * peak > calls);
+    private boolean isReached() {
+        return Math.max(peak, running) >= calls;
     }
 
     boolean mayGrow() {
-        return (hadProcessor || reason != LimitReason.PROCESSORS) && isNeeded();
+        return (hadProcessor || reason != LimitReason.PROCESSORS) && isReached();
     }
 
     /// @return whether the calls are slow, so that only their times decide
     private boolean followsTimes(FunctionProfile function, long now) {
-        if (begun > 0 && times.haveStopped(now - lastEnd)) {
+        if (begun > 0 && times.haveStopped(now - silentSinceNanos)) {
             times.endRounds();
             if (function.waiting == 0) {
                 times = new CallTimes();
@@ -353,14 +346,14 @@ final class LimitEstimate {
 
     private LimitReason grow(FunctionProfile function, Readings readings, long now) {
         int fitting = heap.fitting();
-        if (gotError && now - raised < FULL_HEAP_PAUSE_NANOS + Math.min(times.recent(), PATIENCE_NANOS)) {
+        if (gotError && now - lastRaiseNanos < FULL_HEAP_PAUSE_NANOS + Math.min(times.recent(), PATIENCE_NANOS)) {
             return LimitReason.FULL_HEAP;
         }
         if (!hadProcessor || (pooled && computed && idleShare < POOLED_IDLE_MIN)) {
             return LimitReason.PROCESSORS;
         }
         if (fitting <= calls) {
-            calls += gotError || peak != calls ? 0 : heap.tryMore(calls, now);
+            calls += peak != calls ? 0 : heap.tryMore(calls, now);
             return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.HEAP;
         }
         Readings.Programs programs = readings.programsOf(function);
@@ -375,29 +368,21 @@ final class LimitEstimate {
         if (programs == Readings.Programs.USE_ALL_MEMORY) {
             return LimitReason.PROGRAM_MEMORY;
         }
-        long leap = Math.min((long) factor(now) * calls, heap.surelyFitting());
-        int most = function.waiting > STEADY_WAITING_MAX && times.expectsEnds(now - lastEnd)
-                ? Math.min(fitting, times.supported())
-                : fitting;
+        boolean onlyWait = !pooled
+                && !hadFullHeap
+                && !hasPrograms
+                && (hasEnds ? times.isFlat() : now - piledUpNanos >= CAUTION_NANOS);
+        long leap = onlyWait ? Math.min(4L * calls, heap.surelyFitting()) : 0;
+        int most = times.expectsEnds(now - silentSinceNanos) ? Math.min(fitting, times.supported()) : fitting;
         if (most > calls) {
             raise((int) Math.min(most, Math.max(leap, calls + 1L + calls / 4)), now);
         }
         return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.GROWS;
     }
 
-    private int factor(long now) {
-        if (computed || hadFullHeap || hasPrograms) {
-            return 1;
-        }
-        if (!hasEnds) {
-            return now - piledUp >= CAUTION_NANOS ? 4 : 1;
-        }
-        return !times.isFlat() ? 1 : times.recent() <= PERIOD_NANOS ? 4 : 2;
-    }
-
     private void raise(int to, long now) {
         calls = to;
-        raised = progressed = now;
+        lastRaiseNanos = lastProgressNanos = now;
     }
 
     /// Halves the limit, because the heap was full while some calls ran.
@@ -409,7 +394,7 @@ final class LimitEstimate {
         reason = LimitReason.FULL_HEAP;
         calls = Math.max(1, ran / 2);
         heap.overflowedWith(ran);
-        reached = raised = progressed = now;
+        lastReachedNanos = lastRaiseNanos = lastProgressNanos = now;
         return calls;
     }
 

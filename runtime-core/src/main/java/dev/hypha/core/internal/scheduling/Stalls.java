@@ -96,10 +96,7 @@ final class Stalls<C> {
         boolean isOverdue = stalled >= doubled(BLOCKED_PATIENCE_NANOS, limit.escapes()) + 2 * limit.recentCallNanos();
         if (stalled >= MEETING_PATIENCE_NANOS && limit.heapHoldsMeetingOf(function.waiting)) {
             Readings.Blocker blocker = readings.blockerOf(function);
-            if (blocker == Readings.Blocker.SHARED
-                    || (blocker == Readings.Blocker.UNKNOWN
-                            && stalled >= BLOCKED_PATIENCE_NANOS
-                            && (isOverdue || limit.hasMet()))) {
+            if (blocker == Readings.Blocker.SHARED || (blocker == Readings.Blocker.UNKNOWN && isOverdue)) {
                 limit.beginMeeting(function.waiting, now);
                 return;
             }

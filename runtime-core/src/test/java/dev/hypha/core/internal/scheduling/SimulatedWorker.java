@@ -33,6 +33,9 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
 
     record Polls(BooleanSupplier condition) implements Step {}
 
+    /// The first step of a call whose arguments take time.
+    record Decodes(int millis) implements Step {}
+
     record Allocates(int megabytes) implements Step {}
 
     record KeepsPerThread(int megabytes) implements Step {}
@@ -42,7 +45,7 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     /// A function, and what its calls have met.
     static final class Function {
         final FunctionProfile profile;
-        int threads;
+
         int running;
         int mostAtOnce;
         int longestDelay;
@@ -63,6 +66,7 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
         private final Ticket<Call> ticket;
         private final int arrived = millis;
         private double done;
+        private boolean hasNewThread;
 
         private int megabytes;
         private long started;
@@ -180,6 +184,13 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
         for (Call call : running) {
             boolean isDone = switch (call.steps.element()) {
                 case Waits(int time) -> advance(call, 1) >= time;
+                case Decodes(int time) -> {
+                    boolean isRead = advance(call, 1) >= time;
+                    if (isRead) {
+                        call.ticket.begins(now());
+                    }
+                    yield isRead;
+                }
                 case Computes(int time) -> advance(call, speed) >= time;
                 case RunsProgram(int time) -> advance(call, speed) >= time;
                 case Queries(int time) -> connections++ < CONNECTIONS && advance(call, 1) >= time;
@@ -187,8 +198,7 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
                 case Polls(var condition) -> condition.getAsBoolean();
                 case WaitsUntil(var condition) -> condition.getAsBoolean();
                 case KeepsPerThread(int size) -> {
-                    megabytes += size * (call.function.mostAtOnce - call.function.threads);
-                    call.function.threads = call.function.mostAtOnce;
+                    megabytes += call.hasNewThread ? size : 0;
                     yield true;
                 }
                 case Allocates(int size) -> {
@@ -226,10 +236,13 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     public void start(Call call) {
         Function function = call.function;
         running.add(call);
+        call.hasNewThread = function.running == function.mostAtOnce;
         call.started = now();
         function.mostAtOnce = Math.max(function.mostAtOnce, ++function.running);
         function.longestDelay = Math.max(function.longestDelay, millis - call.arrived);
-        call.ticket.begins(now());
+        if (!(call.steps.peek() instanceof Decodes)) {
+            call.ticket.begins(now());
+        }
     }
 
     @Override

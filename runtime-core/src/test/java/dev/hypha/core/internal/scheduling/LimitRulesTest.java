@@ -1,0 +1,173 @@
+package dev.hypha.core.internal.scheduling;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Allocates;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Computes;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Decodes;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Function;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.KeepsPerThread;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Queries;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Step;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Workloads that each fail without one rule of the [LimitEstimate]. A rule that no workload needs should go. Times
+/// are virtual milliseconds.
+class LimitRulesTest {
+    private static final Step[] THUMBNAIL = {new Waits(300), new Allocates(36), new Computes(200)};
+
+    private final SimulatedWorker worker = new SimulatedWorker(2);
+    private final Function function = new Function();
+
+    private static void atMost(double limit, int actual) {
+        assertTrue(actual <= limit, () -> actual + " is more than " + limit);
+    }
+
+    private void trickle(int count, int apart, Step... steps) {
+        for (int i = 0; i < count; i++) {
+            worker.spawn(function, 1, steps);
+            worker.pass(apart);
+        }
+    }
+
+    private void assertHeapHolds() {
+        worker.finish();
+        atMost(1_000, worker.mostMegabytes);
+    }
+
+    private void assertBurstStartsIn(int millis, int count, Step... steps) {
+        function.longestDelay = 0;
+        worker.spawn(function, count, steps);
+        worker.finish();
+        atMost(millis, function.longestDelay);
+    }
+
+    @Test
+    void aLoopThatReadsAFileForEachCallIsABatch() {
+        trickle(100, 5, THUMBNAIL);
+        assertHeapHolds();
+    }
+
+    @Test
+    void aRiseOfSteadyArrivalsIsNotDelayed() {
+        trickle(10, 500, new Waits(400));
+        trickle(300, 5, new Waits(400));
+        worker.finish();
+        assertEquals(0, function.longestDelay);
+    }
+
+    @Test
+    void aCacheThatGrowsUnderSteadyArrivalsIsNotTheirs() {
+        for (int i = 0; i < 70; i++) {
+            trickle(5, 100, new Waits(50));
+            worker.megabytes += 10;
+        }
+        assertBurstStartsIn(1_000, 500, new Waits(50));
+    }
+
+    @Test
+    void aBatchBesideOneLongCallStartsSlowlyToo() {
+        trickle(1, 5_000, new Waits(20_000));
+        worker.spawn(function, 100, THUMBNAIL);
+        assertHeapHolds();
+    }
+
+    @Test
+    void callsWhoseArgumentsAreBeingDecodedShowNothing() {
+        worker.spawn(function, 100, new Decodes(1_500), new Waits(150), new Allocates(36), new Waits(1_000));
+        assertHeapHolds();
+    }
+
+    @Test
+    void aLeapCountsTheObjectsThatNoCollectionHasSeen() {
+        worker.youngMegabytes = 400;
+        worker.spawn(function, 300, new Allocates(7), new Waits(4_000));
+        assertHeapHolds();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40_000, 60_000})
+    void aDeadlineDoesNotLetLargeCallsFillTheHeap(int within) {
+        worker.within = within;
+        worker.spawn(function, 60, new Allocates(36), new Computes(50), new Waits(4_000));
+        assertHeapHolds();
+        atMost(within, function.lastEnd);
+    }
+
+    @Test
+    void callsThatAreKnownToNeedAllOfTheirTimeDoNotWait() {
+        trickle(1, 21_000, new Waits(19_950));
+        worker.within = 20_000;
+        assertBurstStartsIn(50, 100, new Waits(19_950));
+    }
+
+    @Test
+    void callsMeetBesideAModelThatFillsTheHeap() {
+        trickle(1, 10, new Waits(1_000));
+        worker.megabytes += 850;
+        assertBurstStartsIn(15_000, 100, new WaitsUntil(() -> function.mostAtOnce >= 100));
+    }
+
+    @Test
+    void aModelThatLoadsDuringATrialIsFoundByTheNext() {
+        worker.spawn(function, 1_000, new Waits(2_000));
+        worker.pass(250);
+        worker.megabytes += 520;
+        for (int i = 0; i < 5; i++) {
+            worker.pass(100);
+            worker.megabytes += 8;
+        }
+        worker.finish();
+        atMost(15_000, function.longestDelay);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 7, 20})
+    void pooledThreadsMayTakeAMomentToBuildTheirValues(int megabytes) {
+        worker.spawn(new Function(true), 1_000, new Waits(150), new KeepsPerThread(megabytes), new Waits(1_000));
+        assertHeapHolds();
+    }
+
+    @Test
+    void aServiceThatSlowsDownAndKeepsUpDelaysNoCall() {
+        trickle(100, 20, new Waits(50));
+        function.longestDelay = 0;
+        for (int i = 0; i < 1_000; i++) {
+            trickle(1, 20, new Waits(50 + i));
+        }
+        worker.finish();
+        assertEquals(0, function.longestDelay);
+    }
+
+    @Test
+    void aLimitThatWasLoweredInVainComesBack() {
+        for (int i = 0; i < 4_000; i++) {
+            trickle(1, 10, new Waits(Math.clamp(8L * (i - 200), 50, 2_000)));
+        }
+        assertBurstStartsIn(1_000, 20, new Waits(2_000));
+    }
+
+    @Test
+    void aPoolThatHasGrownIsNoLongerTakenForAQueue() {
+        worker.spawn(function, 300, new Queries(1_000));
+        worker.finish();
+        assertBurstStartsIn(4_000, 3_000, new Waits(1_000));
+        assertFalse(function.profile.limit.estimate.onlyQueues(0));
+    }
+
+    @Test
+    void callsThatFindTheirAnswerInACacheDoNotHideAPool() {
+        for (int i = 0; i < 100; i++) {
+            worker.spawn(function, i == 0 ? 500 : 50, new Queries(20));
+            worker.spawn(function, 1, new Waits(6));
+        }
+        worker.finish();
+        atMost(120, function.mostAtOnce);
+    }
+}
