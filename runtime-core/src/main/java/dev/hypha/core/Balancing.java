@@ -193,6 +193,7 @@ final class Balancing {
         };
         if (!isTaken) {
             var _ = search.takeDirection();
+            stopsWaiting(call);
         }
     }
 

@@ -95,6 +95,12 @@ final class NodeQueue implements ExecutionHost.Grants {
         perform();
     }
 
+    /// Called every tick.
+    void flushReports() {
+        effects.tick();
+        effects.perform();
+    }
+
     private void perform() {
         effects.perform();
         if (someoneWaitsForRoom) {

@@ -117,6 +117,7 @@ final class Processors implements ExecutionHost.LoadListener {
             found.toWatch().forEach(each -> watch(queue, each, now - found.nanos(), now));
             queue.tick(Sampling::activity, !queue().holdsOthers(), now);
         });
+        queue().flushReports();
         readings.refresh(queue().read(queue -> queue.limits().mayGrow()));
         stuck.look(queue().read(queue -> queue.processors().abandoned()));
     }

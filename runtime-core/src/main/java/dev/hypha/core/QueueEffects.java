@@ -22,6 +22,9 @@ import org.slf4j.Logger;
 final class QueueEffects implements Effects<Execution> {
     private static final Logger LOG = NodeLog.of(QueueEffects.class);
 
+    /// Further reports wait for the next tick, so that those of a batch become ranges.
+    private static final int PROMPT_REPORTS_PER_TICK = 16;
+
     private final NodeId node;
     private final Executions executions;
     private final Executions.Listener listener;
@@ -32,6 +35,8 @@ final class QueueEffects implements Effects<Execution> {
     /// The callers that have reports or questions waiting, which share one write. Used by the thread that performs.
     private final Set<StartConsent> unflushed = new HashSet<>();
 
+    private int reports;
+    private boolean isFlushDue;
     private final Runnable flushing = this::flush;
 
     QueueEffects(NodeId node, Executions executions, Executions.Listener listener) {
@@ -61,6 +66,7 @@ final class QueueEffects implements Effects<Execution> {
         due.add(() -> {
             if (call instanceof RemoteExecution remote) {
                 consentOf(remote).reportQueued(remote, isFull);
+                reports++;
             } else {
                 call.reportQueued(isFull);
             }
@@ -72,6 +78,7 @@ final class QueueEffects implements Effects<Execution> {
         due.add(() -> {
             if (call instanceof RemoteExecution remote && executions.admission().checkWaiting(call)) {
                 consentOf(remote).ask(remote);
+                isFlushDue = true;
             }
         });
     }
@@ -85,6 +92,15 @@ final class QueueEffects implements Effects<Execution> {
     private void flush() {
         unflushed.forEach(StartConsent::flush);
         unflushed.clear();
+        isFlushDue = false;
+    }
+
+    /// Lets the reports be written that have waited for a tick.
+    void tick() {
+        due.add(() -> {
+            reports = 0;
+            isFlushDue = true;
+        });
     }
 
     @Override
@@ -117,7 +133,7 @@ final class QueueEffects implements Effects<Execution> {
                 for (@Nullable Runnable next = due.poll(); next != null; next = due.poll()) {
                     perform(next);
                 }
-                if (!unflushed.isEmpty()) {
+                if (isFlushDue || (!unflushed.isEmpty() && reports <= PROMPT_REPORTS_PER_TICK)) {
                     perform(flushing);
                 }
 

@@ -230,7 +230,8 @@ final class NodeMeters {
     }
 
     void readLimits(MetricsProvider.Values values) {
-        if (readings instanceof NodeReadings now) {
+        @Nullable NodeReadings now = readings;
+        if (now != null) {
             for (NodeReadings.Limit each : now.limits()) {
                 values.add(
                         each.calls(),

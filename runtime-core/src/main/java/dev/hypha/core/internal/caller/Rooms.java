@@ -3,6 +3,7 @@ package dev.hypha.core.internal.caller;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// For which calls a node is full, by their resources. It has room until it queues such a call, and again after it
 /// has reported room. Thread-safe.
@@ -25,9 +26,8 @@ public final class Rooms {
     }
 
     public boolean isFull(Map<String, Long> resources) {
-        return !full.isEmpty()
-                && full.get(resources) instanceof Pause pause
-                && (reported || System.nanoTime() - pause.untilNanos < 0);
+        @Nullable Pause pause = full.get(resources);
+        return !full.isEmpty() && pause != null && (reported || System.nanoTime() - pause.untilNanos < 0);
     }
 
     /// Records that a call has to wait at the node.
@@ -39,7 +39,8 @@ public final class Rooms {
             full.keySet().removeIf(each -> !each.isEmpty()); // calls with forgotten requirements are tried again
         }
         long now = System.nanoTime();
-        long nanos = full.get(resources) instanceof Pause last && now - last.untilNanos < PAUSE_FIRST_NANOS
+        @Nullable Pause last = full.get(resources);
+        long nanos = last != null && now - last.untilNanos < PAUSE_FIRST_NANOS
                 ? Math.min(2 * last.nanos, PAUSE_MAX_NANOS)
                 : PAUSE_FIRST_NANOS;
         full.put(resources, new Pause(now + nanos, nanos));

@@ -60,6 +60,7 @@ public final class Balancer<N, C> {
         boolean hasReceived;
         long receivedNanos;
         int step = 1;
+        int returning;
     }
 
     private record Key<N>(N node, Object kind, int priority, boolean isFull) {}
@@ -80,6 +81,10 @@ public final class Balancer<N, C> {
     private final Map<N, NodeState> states = new HashMap<>();
     private final SequencedMap<Key<N>, Backlog> backlogs = new LinkedHashMap<>();
     private final Map<C, Backlog> waiting = new HashMap<>();
+
+    /// The last call that was taken back for each node, until it has come back. Only then does that node's load show
+    /// it.
+    private final Map<C, NodeState> returning = new HashMap<>();
 
     private NodeState state(N node) {
         return states.computeIfAbsent(node, _ -> new NodeState());
@@ -120,8 +125,12 @@ public final class Balancer<N, C> {
         backlog.calls.add(call);
     }
 
-    /// Removes a call that starts, or has ended.
+    /// Removes a call that starts, has come back, or has ended.
     public void remove(C call) {
+        @Nullable NodeState awaiting = returning.isEmpty() ? null : returning.remove(call);
+        if (awaiting != null) {
+            awaiting.returning--;
+        }
         @Nullable Backlog backlog = waiting.remove(call);
         if (backlog != null && backlog.calls.remove(call) && backlog.calls.isEmpty()) {
             backlogs.remove(backlog.key);
@@ -172,7 +181,7 @@ public final class Balancer<N, C> {
     private List<Move<N, C>> plan(Nodes<N, C> nodes, List<Backlog> sources, N to, double share, long now) {
         NodeState state = state(to);
         int processors = nodes.processors(to);
-        boolean isIdle = state.reportedIdle || nodes.load(to) < processors;
+        boolean isIdle = state.reportedIdle || (state.returning == 0 && nodes.load(to) < processors);
         long pause = state.reportedIdle || !state.hasReceived ? Long.MAX_VALUE : now - state.receivedNanos;
         @Nullable
         Backlog from = pause < ARRIVAL_NANOS ? null : longest(nodes, sources, to, !isIdle && pause < REPORT_NANOS);
@@ -193,6 +202,8 @@ public final class Balancer<N, C> {
             remove(from.calls.getFirst());
             from = from.calls.isEmpty() ? longest(nodes, sources, to, true) : from;
         }
+        returning.put(moves.getLast().call, state);
+        state.returning++;
         state.step = isStep ? Math.min(2 * moves.size(), most) : 1;
         state.reportedIdle = false;
         state.hasReceived = true;

@@ -73,7 +73,8 @@ public final class CallQueue<C> {
             lineUp(ticket, now);
         }
         advance(now);
-        if (ticket.state == Ticket.State.WAITING && ticket.line instanceof Line<C> line) {
+        @Nullable Line<C> line = ticket.line;
+        if (ticket.state == Ticket.State.WAITING && line != null) {
             if (isRejected(ticket, line, rejecting)) {
                 leave(ticket, now);
             } else {
@@ -129,7 +130,8 @@ public final class CallQueue<C> {
     ///
     /// @return whether so many short calls wait behind it that its outcome is in no hurry
     public boolean functionEnded(Ticket<C> ticket, long now) {
-        boolean manyFollow = ticket.usage instanceof Usage<C> usage
+        @Nullable Usage<C> usage = ticket.usage;
+        boolean manyFollow = usage != null
                 && usage.isShort()
                 && ticket.line != null
                 && ticket.line.size() > 2 * processors.shortCallsIn(Consents.AHEAD_MIN_NANOS, ticket.function);
@@ -167,7 +169,7 @@ public final class CallQueue<C> {
         while (chosen != null || choose(now)) {
             grantChosen(now);
         }
-        if (!offers.isEmpty() && processors.hasIdleProcessor() && waiting(Obstacle::meansBusy) == 0) {
+        if (!offers.isEmpty() && processors.hasIdleProcessor() && waiting(Obstacle::meansFull) == lines.size()) {
             offers.offerProcessor();
         }
     }

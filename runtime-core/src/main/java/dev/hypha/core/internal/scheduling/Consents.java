@@ -29,6 +29,9 @@ final class Consents<C> {
     /// The node reports its own calls only so that they can move, which takes memory, and for which these are enough.
     private static final int OWN_REPORTED_MAX = 1_024;
 
+    private static final int BURST_KEPT = 256;
+    private static final long BURST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final Effects<C> effects;
     private final Offers offers;
 
@@ -39,9 +42,13 @@ final class Consents<C> {
 
     /// Returns the consent of a new call, unless it may start soon.
     void arrived(Ticket<C> ticket, Line<C> line, long now) {
-        boolean waitsLong =
-                line.returned > 0 || line.obstacle.meansFull() || ticket.isDeclared() || ticket.function.isSurelyLong();
-        if (waitsLong && line.size() > callsAhead(line, now) && line.size() <= reportedMax(line)) {
+        // A peer's first calls of a function may be short, whatever they declare.
+        boolean mayBeShort =
+                ticket.caller.kind == Caller.Kind.PEER && (ticket.isDeclared() || ticket.needs.hasMaxPerNode());
+        boolean waitsLong = !mayBeShort && (line.obstacle.meansFull() || ticket.isDeclared());
+        if ((waitsLong || line.returned > 0 || ticket.function.isSurelyLong())
+                && line.size() > callsAhead(line, now)
+                && line.size() <= reportedMax(line)) {
             giveBack(ticket, line, now);
         }
     }
@@ -119,9 +126,17 @@ final class Consents<C> {
         return gap > aheadNanos(caller) ? Math.min(line.starts.count(), line.size() / 2) : line.starts.count();
     }
 
+    /// While a large batch arrives, an answer would queue behind it. So its first calls keep their consents.
+    private static boolean isInBurst(Line<?> line, long now) {
+        return line.key.caller().kind == Caller.Kind.PEER
+                && line.size() > BURST_KEPT / 8
+                && now - line.lastArrivalNanos < BURST_PAUSE_NANOS
+                && now - line.firstArrivalNanos < 8 * BURST_PAUSE_NANOS;
+    }
+
     /// Returns the consents of calls that will not start soon, and reports that a busy node has become full.
     void review(Line<C> line, long now) {
-        int kept = 2 * callsAhead(line, now);
+        int kept = Math.max(2 * callsAhead(line, now), isInBurst(line, now) ? BURST_KEPT : 0);
         boolean isFull = line.obstacle.meansFull();
         int unseen = line.given + (isFull ? line.returnedAsBusy : 0);
         Iterator<Ticket<C>> all = line.tickets.iterator();

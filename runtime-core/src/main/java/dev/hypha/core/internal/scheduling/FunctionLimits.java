@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The [ConcurrencyLimit]s of the functions whose calls run or wait on a node, as a condition of its [CallQueue].
 ///
@@ -57,7 +58,8 @@ public final class FunctionLimits<C> {
 
     /// Passes the turn of a call on, because its function has ended or waits for other calls.
     public void endTurn(Ticket<C> ticket, long now) {
-        if (ticket.turn instanceof ConcurrencyLimit.Turn turn) {
+        ConcurrencyLimit.@Nullable Turn turn = ticket.turn;
+        if (turn != null) {
             ticket.turn = null;
             if (turn.end(now) && ticket.line != null) {
                 ticket.line.hasEnds = true;

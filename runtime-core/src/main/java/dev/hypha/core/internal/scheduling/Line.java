@@ -42,6 +42,10 @@ final class Line<C> {
     /// Whether one of its calls has ended, so that the times of the function say something about the others.
     boolean hasEnds;
 
+    // When its first and its latest call have arrived.
+    long firstArrivalNanos;
+    long lastArrivalNanos;
+
     // How many of its calls have such a consent.
     int given;
     int returned;

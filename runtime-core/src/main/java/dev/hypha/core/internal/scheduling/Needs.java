@@ -36,7 +36,12 @@ public record Needs(
 
     /// Whether it says exactly how many such calls run at once.
     boolean hasMaxPerNode() {
-        return reserves() && resources.keySet().stream().anyMatch(NeedResources::isLimit);
+        for (String each : resources.keySet()) {
+            if (NeedResources.isLimit(each)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// A small child would otherwise wait behind the next large parent, which waits for the memory of its parent.

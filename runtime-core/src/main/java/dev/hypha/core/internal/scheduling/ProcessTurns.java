@@ -31,7 +31,8 @@ final class ProcessTurns<C> {
     }
 
     void granted(Ticket<C> ticket, long now) {
-        if (ticket.needs.processClass() instanceof Object processClass && !running.containsKey(ticket)) {
+        @Nullable Object processClass = ticket.needs.processClass();
+        if (processClass != null && !running.containsKey(ticket)) {
             Turn turn =
                     open.stream().filter(each -> each.isFor(ticket)).findFirst().orElse(new Turn(processClass, now, 0));
             running.put(ticket, new Turn(processClass, turn.calls <= 1 ? now : turn.begunNanos, turn.calls + 1));

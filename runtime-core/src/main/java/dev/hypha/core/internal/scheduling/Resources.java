@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.scheduling;
 
 import dev.hypha.spi.NeedResources;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The named resources of a node, its memory, and the places within `maxPerNode`. Only this node grants them, so they
 /// are never granted twice, however many callers there are.
@@ -92,10 +94,13 @@ public final class Resources<C> {
     /// Counts a call as waiting, also one that has held its resources.
     void want(Ticket<C> ticket) {
         if (ticket.reservation == null && ticket.needs.reserves()) {
-            ticket.reservation = new Reservation(ticket.needs.resources().entrySet().stream()
-                    .filter(each -> !each.getKey().equals(NeedResources.PROCESSORS))
-                    .map(each -> new Part(inUse.computeIfAbsent(each.getKey(), this::unused), each.getValue()))
-                    .toArray(Part[]::new));
+            List<Part> parts = new ArrayList<>();
+            for (var each : ticket.needs.resources().entrySet()) {
+                if (!each.getKey().equals(NeedResources.PROCESSORS)) {
+                    parts.add(new Part(inUse.computeIfAbsent(each.getKey(), this::unused), each.getValue()));
+                }
+            }
+            ticket.reservation = new Reservation(parts.toArray(new Part[0]));
         }
         if (ticket.reservation != null) {
             ticket.reservation.countAs(1, 0);
@@ -111,7 +116,8 @@ public final class Resources<C> {
     }
 
     void leave(Ticket<C> ticket) {
-        if (ticket.reservation instanceof Reservation reservation) {
+        @Nullable Reservation reservation = ticket.reservation;
+        if (reservation != null) {
             reservation.countAs(0, 0);
             holders.remove(ticket);
             ticket.reservation = null;
@@ -141,7 +147,8 @@ public final class Resources<C> {
     ///
     /// @return whether it is the first to claim them
     boolean claim(Ticket<C> ticket) {
-        if (!(ticket.reservation instanceof Reservation reservation)) {
+        @Nullable Reservation reservation = ticket.reservation;
+        if (reservation == null) {
             return false;
         }
         boolean isFirst = !any(ticket, each -> each.resource.claimed > 0);

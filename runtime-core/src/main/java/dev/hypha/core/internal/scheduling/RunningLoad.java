@@ -139,14 +139,16 @@ public final class RunningLoad<C> {
 
     /// Keeps counting a watched call that has an outcome, but whose function has not returned.
     public void abandon(Ticket<C> ticket) {
-        if (ticket.usage instanceof Usage<C> usage) {
+        @Nullable Usage<C> usage = ticket.usage;
+        if (usage != null) {
             usage.abandoned = true;
             usage.exempt(false);
         }
     }
 
     void leave(Ticket<C> ticket, long now) {
-        if (ticket.usage instanceof Usage<C> usage) {
+        @Nullable Usage<C> usage = ticket.usage;
+        if (usage != null) {
             ticket.usage = null;
             watched.remove(usage);
             add(usage, -1);

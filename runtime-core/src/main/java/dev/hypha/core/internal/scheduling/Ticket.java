@@ -77,10 +77,12 @@ public final class Ticket<C> {
 
     /// Records that the function begins. The call's thread does that without the queue's lock.
     public void begins(long now) {
-        if (usage instanceof Usage<C> measured) {
+        @Nullable Usage<C> measured = usage;
+        if (measured != null) {
             measured.begins(now);
         }
-        if (turn instanceof ConcurrencyLimit.Turn held) {
+        ConcurrencyLimit.@Nullable Turn held = turn;
+        if (held != null) {
             held.begin(now);
         }
     }

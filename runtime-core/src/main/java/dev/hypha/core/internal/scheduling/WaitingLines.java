@@ -30,11 +30,13 @@ final class WaitingLines<C> {
         line.tickets.add(ticket);
         if (line.size() == 1) {
             lines.add(line);
+            line.firstArrivalNanos = ticket.arrivedNanos;
             if (ticket.caller.lines++ == 0) {
                 ticket.caller.turn = ++steps;
             }
         }
         ticket.state = Ticket.State.WAITING;
+        line.lastArrivalNanos = ticket.arrivedNanos;
         count(line, ticket, 1);
         return line;
     }

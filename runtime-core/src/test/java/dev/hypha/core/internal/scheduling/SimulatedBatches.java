@@ -139,6 +139,7 @@ final class SimulatedBatches {
                 move.from().queue.advance(now);
                 send(() -> {
                     loads[move.from().index]--;
+                    balancer.remove(move.call());
                     move.call().sendTo(move.to());
                 });
             });
