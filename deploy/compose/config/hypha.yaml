@@ -1,7 +1,7 @@
 # The settings of all three nodes. Each takes its name from its certificate.
 peers: [tcp://node-1:7101, tcp://node-2:7101, tcp://node-3:7101]
 cluster-size: 3
-concurrency: 1000 # bounds the memory of calls that wait; those that compute need no limit
+concurrency: 1000 # an upper bound; the node runs fewer calls if they would fill its heap
 drain-timeout: 100s
 exit-when-stuck-for: 2m # long enough for the alert that names the function
 security:

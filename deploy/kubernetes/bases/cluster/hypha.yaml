@@ -1,7 +1,7 @@
 # The settings of all workers. Those that differ between pods are variables of the StatefulSets.
 cluster-size: 3
 fencing: quorum
-concurrency: 1000 # bounds the memory of calls that wait; those that compute need no limit
+concurrency: 1000 # an upper bound; the node runs fewer calls if they would fill its heap
 drain-timeout: 100s
 exit-when-stuck-for: 2m # long enough for the alert that names the function
 security:

@@ -47,7 +47,6 @@ final class NodeProcess {
         Map<String, Long> resources =
                 works ? Map.of(Mix.RESOURCE, 1L, NeedResources.PROCESSORS, random.nextInt(4) == 0 ? 2L : 1L) : Map.of();
         this.name = name;
-        // Only with the default do functions have concurrency limits of their own.
         this.slots = random.nextInt(3) == 0 ? NodeOptions.DEFAULT.concurrency() : random.nextInt(1, 4);
         this.transport = new SimulatedTransport(id.name(), network, shape.transportOptions(random));
         this.node = Node.start(new NodeSpec(
