@@ -28,7 +28,7 @@ public final class SlotsRaces {
 
         @Actor
         public void queue(ZZ_Result result) {
-            result.r2 = slots.takeOrWant();
+            result.r2 = slots.takeOrWant(0);
         }
     }
 
@@ -52,7 +52,7 @@ public final class SlotsRaces {
 
         @Actor
         public void queue(ZZ_Result result) {
-            result.r2 = slots.takeOrWant();
+            result.r2 = slots.takeOrWant(0);
         }
     }
 }

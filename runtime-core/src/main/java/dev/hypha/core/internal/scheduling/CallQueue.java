@@ -88,13 +88,13 @@ public final class CallQueue<C> {
     private boolean isRejected(Ticket<C> ticket, Line<C> line, boolean rejecting) {
         boolean isShort = line.obstacle == Obstacle.RESOURCES || resources.areShortFor(ticket);
         if (rejecting
-                && line.obstacle != Obstacle.NOT_READY
-                && (isShort || (ticket.isDeclared() && line.obstacle.meansBusy()))) {
+                && (isShort
+                        || (ticket.isDeclared() && (line.obstacle.meansBusy() || !processors.admit(ticket, false))))) {
             return true;
         }
         return lines.size() > length
                 && waitingLike(ticket.hasResources()) - length
-                        > (isShort || line.obstacle.meansFull() ? 0 : slots.free());
+                        > (isShort ? resources.roomFor(ticket) : line.obstacle.meansFull() ? 0 : slots.free());
     }
 
     private int waitingLike(boolean withResources) {
@@ -180,23 +180,28 @@ public final class CallQueue<C> {
         processTurns.reorder(inOrder, resources);
         resources.clearClaims();
         boolean isProcessorClaimed = false;
-        boolean isSlotClaimed = false;
+        boolean isSlotWanted = false;
+        long slotsClaimed = 0;
         for (Line<C> line : inOrder) {
-            Ticket<C> next = limits.nextOf(line, now);
-            @Nullable Obstacle obstacle = tryChoose(next, isProcessorClaimed, isSlotClaimed, now);
+            Ticket<C> next = limits.nextOf(line, Math.min(slots.free(), resources.roomFor(line.first())), now);
+            @Nullable Obstacle obstacle = tryChoose(next, isProcessorClaimed, slotsClaimed, now);
             if (obstacle == null) {
                 return true;
             }
             isProcessorClaimed |= obstacle == Obstacle.PROCESSOR && !next.isShort();
-            isSlotClaimed |= obstacle == Obstacle.SLOT;
-            if (obstacle == Obstacle.PROCESSOR || obstacle == Obstacle.SLOT) {
-                resources.claim(next);
-            } else if (obstacle == Obstacle.RESOURCES && resources.claim(next)) {
+            isSlotWanted |= obstacle == Obstacle.SLOT;
+            slotsClaimed += obstacle == Obstacle.SLOT
+                    ? slots.limit()
+                    : obstacle == Obstacle.FUNCTION_LIMIT ? limits.startingSoon(line) : 0;
+            if (obstacle != Obstacle.NOT_READY
+                    && obstacle != Obstacle.CONSENT
+                    && resources.claim(next, line.size())
+                    && obstacle == Obstacle.RESOURCES) {
                 line.keepTurn();
             }
             line.obstacle = obstacle.meansBusy() && slots.taken() >= slots.limit() ? Obstacle.SLOT : obstacle;
         }
-        if (!isSlotClaimed) {
+        if (!isSlotWanted) {
             slots.wantNone();
         }
         return false;
@@ -205,8 +210,7 @@ public final class CallQueue<C> {
     /// Checks all conditions of a start. The slot comes last, because quick calls take slots at any moment.
     ///
     /// @return null if the call is chosen
-    private @Nullable Obstacle tryChoose(
-            Ticket<C> ticket, boolean isProcessorClaimed, boolean isSlotClaimed, long now) {
+    private @Nullable Obstacle tryChoose(Ticket<C> ticket, boolean isProcessorClaimed, long slotsClaimed, long now) {
         if (!isReady.test(ticket.call)) {
             return Obstacle.NOT_READY;
         }
@@ -222,7 +226,7 @@ public final class CallQueue<C> {
         if (!processors.admit(ticket, isProcessorClaimed)) {
             return Obstacle.PROCESSOR;
         }
-        if (ticket.needs.slot() && (isSlotClaimed || !slots.takeOrWant())) {
+        if (ticket.needs.slot() && !slots.takeOrWant(slotsClaimed)) {
             return Obstacle.SLOT;
         }
         ticket.hasSlot = ticket.needs.slot();
@@ -271,7 +275,7 @@ public final class CallQueue<C> {
         advance(now);
         resources.clearClaims();
         for (Ticket<C> each : stalls.escape(lines.all(), activities, now)) {
-            if (tryChoose(each, false, false, now) == null) {
+            if (tryChoose(each, false, 0, now) == null) {
                 grantChosen(now);
             }
         }

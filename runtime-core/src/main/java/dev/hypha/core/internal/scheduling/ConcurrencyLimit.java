@@ -84,31 +84,25 @@ public final class ConcurrencyLimit {
             }
         }
 
-        /// Gives the place back, and returns whether the time of the call has counted.
-        boolean end(long now) {
+        void end(long urgency, long now) {
             synchronized (ConcurrencyLimit.this) {
                 isOver = true;
-                probes.ended(place);
+                probes.ended(place, hasBegun ? now - began : 0);
                 if (hasBegun) {
-                    ended(now - began, beside, now);
+                    estimate.ended(now - began, beside, urgency, now);
+                    if (quick.areQuick(now - began, estimate.begun(), estimate.processors()) && !hadFullHeap()) {
+                        applies = false;
+                    }
                 } else if (place != Probes.Place.LATE) {
                     estimate.withdrawn();
                 }
-                return hasBegun;
             }
         }
     }
 
-    private void ended(long nanos, int beside, long now) {
-        estimate.ended(nanos, beside, now);
-        if (quick.areQuick(nanos, estimate.begun(), estimate.processors()) && !hadFullHeap()) {
-            applies = false;
-        }
-    }
-
-    synchronized <C> Ticket<C> nextOf(Line<C> line, long now) {
+    synchronized <C> Ticket<C> nextOf(Line<C> line, long free, long now) {
         Ticket<C> next = applies && estimate.onlyQueues(probes.lateMax()) && !estimate.letsPass(line.first(), now)
-                ? probes.nextOf(line, estimate.hasRoom())
+                ? probes.nextOf(line, estimate.hasRoom(), free)
                 : line.first();
         return Consents.isOverdue(next, now) ? line.first() : next;
     }
@@ -126,16 +120,18 @@ public final class ConcurrencyLimit {
         if (ticket.state != Ticket.State.WAITING || ticket.line == null) {
             return Probes.Place.FRONT;
         }
-        if (!estimate.hasRoom() && !estimate.letsPass(ticket, now)) {
+        if (!hasRoomFor(ticket, now)) {
             return Probes.Place.LATE;
         }
         return ticket.equals(ticket.line.first()) ? Probes.Place.FRONT : Probes.Place.MIDDLE;
     }
 
+    private boolean hasRoomFor(Ticket<?> ticket, long now) {
+        return estimate.hasRoom() || estimate.letsPass(ticket, now) || probes.holdUpFront();
+    }
+
     synchronized boolean admits(Ticket<?> ticket, long now) {
-        return estimate.hasRoom()
-                || estimate.letsPass(ticket, now)
-                || (estimate.onlyQueues(probes.lateMax()) && probes.letsPass(ticket));
+        return hasRoomFor(ticket, now) || (estimate.onlyQueues(probes.lateMax()) && probes.letsPass(ticket));
     }
 
     /// How many more calls may start.
@@ -180,6 +176,11 @@ public final class ConcurrencyLimit {
     }
 
     // ---- reading
+
+    /// Whether calls have turns, and nothing shows that they take longer than a time.
+    synchronized boolean endWithin(long nanos, long now) {
+        return estimate.endWithin(nanos, now);
+    }
 
     /// The limit and its reason, if calls wait for it or would.
     public synchronized Optional<Reached> reached() {

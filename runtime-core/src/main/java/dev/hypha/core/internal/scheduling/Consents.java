@@ -29,6 +29,7 @@ final class Consents<C> {
     /// The node reports its own calls only so that they can move, which takes memory, and for which these are enough.
     private static final int OWN_REPORTED_MAX = 1_024;
 
+    private static final int BURST_GROUP = 32;
     private static final int BURST_KEPT = 256;
     private static final long BURST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -42,6 +43,9 @@ final class Consents<C> {
 
     /// Returns the consent of a new call, unless it may start soon.
     void arrived(Ticket<C> ticket, Line<C> line, long now) {
+        if (++line.arrivals % BURST_GROUP == 0) {
+            line.lastGroupNanos = now;
+        }
         // A peer's first calls of a function may be short, whatever they declare.
         boolean mayBeShort =
                 ticket.caller.kind == Caller.Kind.PEER && (ticket.isDeclared() || ticket.needs.hasMaxPerNode());
@@ -126,12 +130,14 @@ final class Consents<C> {
         return gap > aheadNanos(caller) ? Math.min(line.starts.count(), line.size() / 2) : line.starts.count();
     }
 
-    /// While a large batch arrives, an answer would queue behind it. So its first calls keep their consents.
+    /// While a large batch arrives, an answer would queue behind it. So its first calls keep their consents, if they
+    /// are short.
     private static boolean isInBurst(Line<?> line, long now) {
         return line.key.caller().kind == Caller.Kind.PEER
-                && line.size() > BURST_KEPT / 8
-                && now - line.lastArrivalNanos < BURST_PAUSE_NANOS
-                && now - line.firstArrivalNanos < 8 * BURST_PAUSE_NANOS;
+                && line.size() >= BURST_GROUP
+                && now - line.lastGroupNanos < BURST_PAUSE_NANOS
+                && now - line.firstArrivalNanos < 8 * BURST_PAUSE_NANOS
+                && line.key.function().limit.endWithin(2 * KEPT_NANOS, now);
     }
 
     /// Returns the consents of calls that will not start soon, and reports that a busy node has become full.

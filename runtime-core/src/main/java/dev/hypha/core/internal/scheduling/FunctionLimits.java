@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class FunctionLimits<C> {
     private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /// So that one huge batch does not take all slots of a node that has the default number.
+    private static final int STARTING_MAX = 1_000;
+
     private final int processors;
     private final Readings readings;
     private final Effects<C> effects;
@@ -39,14 +42,19 @@ public final class FunctionLimits<C> {
     }
 
     /// The call of a line that is to start next: its first, unless a limit holds the line, and lets another one try.
-    Ticket<C> nextOf(Line<C> line, long now) {
+    Ticket<C> nextOf(Line<C> line, long free, long now) {
         return line.obstacle == Obstacle.FUNCTION_LIMIT && !Consents.isOverdue(line.first(), now)
-                ? line.key.function().limit.nextOf(line, now)
+                ? line.key.function().limit.nextOf(line, free, now)
                 : line.first();
     }
 
     boolean admit(Ticket<C> ticket, long now) {
         return !ticket.needsTurn() || watch(ticket.function, now).admits(ticket, now);
+    }
+
+    /// How many calls of a line wait only until their limit has grown. They keep their slots from later calls.
+    int startingSoon(Line<C> line) {
+        return line.key.function().limit.estimate.isGrowing() ? Math.min(line.size(), STARTING_MAX) : 0;
     }
 
     /// Gives a call a turn, if its function has a limit.
@@ -61,9 +69,7 @@ public final class FunctionLimits<C> {
         ConcurrencyLimit.@Nullable Turn turn = ticket.turn;
         if (turn != null) {
             ticket.turn = null;
-            if (turn.end(now) && ticket.line != null) {
-                ticket.line.hasEnds = true;
-            }
+            turn.end(ticket.urgency(), now);
         }
     }
 

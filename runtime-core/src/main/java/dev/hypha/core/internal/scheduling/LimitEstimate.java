@@ -5,20 +5,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 /// Finds the number of calls for a [ConcurrencyLimit], which guards it. The number begins at that of the processors,
-/// and grows while that pays, like the window of TCP.
-///
-/// | each 100 ms; the first row that applies | the limit |
-/// |---|---|
-/// | calls take three times as long as with few ([CallTimes]) | halves or doubles after each round |
-/// | more of their programs are runnable than there are processors | shrinks by one |
-/// | it is not reached, or the function's calls or their programs use all processors | stays |
-/// | the heap would not hold more calls ([HeapShare]), or the machine more programs | stays |
-/// | calls end, but too few yet to show that more would not queue ([CallTimes#supported]) | stays |
-/// | no call has ended in the half second since they piled up, or more have taken no longer; not pooled | grows
-/// fourfold |
-/// | otherwise | grows by a quarter |
-///
-/// A full heap halves it. [Stalls] raise it while no call ends, because they may wait for each other.
+/// and grows while that pays, like the window of TCP. `docs/queue-internals.md` has the table of the rules.
 final class LimitEstimate {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
@@ -42,6 +29,9 @@ final class LimitEstimate {
     /// A call with less time never waits: the node would learn nothing in the part of it that can be spared.
     private static final long URGENT_NANOS = SECONDS.toNanos(3);
 
+    /// Calls have shown that they take memory if the heap would not hold so many times as many.
+    private static final int NOTICED_GROWTH = 16;
+
     private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
 
     private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
@@ -64,6 +54,11 @@ final class LimitEstimate {
     private int begun;
 
     private boolean hasEnds;
+
+    // The urgencies of the calls that have ended since they piled up, and of those that have ever queued.
+    private long endedUrgencies;
+    private long queuedUrgencies;
+
     private int escapes;
 
     /// How many more calls start beyond the limit, because those that run seem to wait for them.
@@ -123,7 +118,9 @@ final class LimitEstimate {
     }
 
     /// @param beside the result of its [#began]
-    void ended(long nanos, int beside, long now) {
+    void ended(long nanos, int beside, long urgency, long now) {
+        endedUrgencies |= urgency;
+        queuedUrgencies |= times.hasQueued() ? urgency : 0;
         running--;
         begun--;
         times.add(nanos, beside, calls);
@@ -172,16 +169,17 @@ final class LimitEstimate {
 
     /// Whether a longer wait could make a call miss its deadline. It waits for a hundredth of its time, in which the
     /// first calls show what they need; for a twentieth if they have shown anything; and for a third if more calls
-    /// are known to do harm. Times count only from its own line, because other calls may be for another account or
-    /// host.
+    /// are known to do harm. Times count only from calls with a like deadline: others may be for another host.
     private boolean isUrgent(Ticket<?> ticket, long now) {
         long time = ticket.timeoutNanos;
-        boolean knowsTimes = ticket.line != null && ticket.line.hasEnds;
-        boolean doHarm = (knowsTimes && times.hasQueued()) || hasPrograms || heap.isTheirs();
+        boolean knowsTimes = (endedUrgencies & ticket.urgency()) != 0;
+        boolean haveQueued = (queuedUrgencies & ticket.urgency()) != 0 && times.hasQueued();
+        boolean doHarm = (knowsTimes && haveQueued) || hasPrograms || heap.isTheirs();
         boolean haveShown = knowsTimes
+                || haveQueued
                 || doHarm
                 || ticket.function.computes()
-                || heap.surelyFitting() < running + ticket.function.waiting;
+                || heap.fitting() < Math.min(NOTICED_GROWTH * running, running + ticket.function.waiting);
         long spare = doHarm && times.longest() > 0
                 ? Math.min(time / 3, time - 3 * times.longest())
                 : Math.min(time / (haveShown ? 20 : 100), (time - times.recent()) / 4);
@@ -222,6 +220,7 @@ final class LimitEstimate {
             heap.renew(usedHeap);
         }
         hasEnds = false;
+        endedUrgencies = 0;
         lastRenewalNanos = piledUpNanos = now;
     }
 
@@ -271,7 +270,7 @@ final class LimitEstimate {
         heap.read(bytes, peak);
         calls = Math.max(1, calls - heap.judge(peak, now));
 
-        if (!followsTimes(function, now) && isReached() && 2 * peak > running) {
+        if (!followsTimes(function, now) && isReached() && (hasEnds || 2 * begun > running)) {
             reason = grow(function, readings, now);
         } else if (!isReached && function.waiting > 0) {
             calls = Math.min(
@@ -319,6 +318,10 @@ final class LimitEstimate {
 
     private boolean isReached() {
         return Math.max(peak, running) >= calls;
+    }
+
+    boolean isGrowing() {
+        return reason == LimitReason.GROWS && !times.hasQueued();
     }
 
     boolean mayGrow() {
@@ -399,6 +402,10 @@ final class LimitEstimate {
     }
 
     // ---- reading
+
+    boolean endWithin(long nanos, long now) {
+        return running > 0 && times.recent() < nanos && (begun == 0 || now - silentSinceNanos < nanos);
+    }
 
     int begun() {
         return begun;

@@ -21,14 +21,14 @@ final class Line<C> {
     };
 
     /// @param urgency is equal for calls with about the same time, so that the first is the first to become urgent
-    record Key(Caller caller, FunctionProfile function, Set<String> resources, boolean goesFirst, int urgency) {
+    record Key(Caller caller, FunctionProfile function, Set<String> resources, boolean goesFirst, long urgency) {
         static Key of(Ticket<?> ticket) {
             return new Key(
                     ticket.caller,
                     ticket.function,
                     ticket.needs.resources().keySet(),
                     ticket.needs.goesFirst(),
-                    Long.numberOfLeadingZeros(ticket.timeoutNanos));
+                    ticket.urgency());
         }
     }
 
@@ -39,12 +39,10 @@ final class Line<C> {
     /// What the last decision has found for the first call.
     Obstacle obstacle = Obstacle.SLOT;
 
-    /// Whether one of its calls has ended, so that the times of the function say something about the others.
-    boolean hasEnds;
-
-    // When its first and its latest call have arrived.
+    // How many calls have arrived, when the first, and when the last of each group of a burst.
+    int arrivals;
     long firstArrivalNanos;
-    long lastArrivalNanos;
+    long lastGroupNanos;
 
     // How many of its calls have such a consent.
     int given;

@@ -5,11 +5,12 @@ import java.util.concurrent.TimeUnit;
 /// Chooses which calls of a function start while they seem to queue outside the node. That may be for one pool of
 /// connections, but as well for one account or host of many, and then the first calls must not hold up the others.
 ///
-/// So most turns go to calls from all over the line. If these are quicker, the limit grows. And a few calls
-/// that came after the batch start beyond the limit, the newest first.
+/// So a few turns go to calls from all over the line, and more while these are quicker. And a few calls that came
+/// after the batch start beyond the limit, the newest first. Any of them may wait for an earlier call, so the front
+/// always keeps a turn.
 final class Probes {
     private static final int LATE_FIRST = 8;
-    private static final int MIDDLE_PER_FRONT = 3;
+    private static final int MIDDLE_FIRST = 2;
 
     /// A call that has arrived this long after those at the front is not of their batch.
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -26,18 +27,28 @@ final class Probes {
 
     private int fromFront;
     private int fromMiddle;
+    private int middleMax = MIDDLE_FIRST;
+    private long frontCallNanos;
     private int late;
     private int lateMax = LATE_FIRST;
     private long lateStartNanos;
     private double position = GOLDEN_RATIO;
     private long frontArrivedNanos;
 
-    <C> Ticket<C> nextOf(Line<C> line, boolean hasRoom) {
+    /// @param free for how many calls the node has slots and resources
+    <C> Ticket<C> nextOf(Line<C> line, boolean hasRoom, long free) {
+        if (fromFront == 0 || fromMiddle + late + 1 >= free) {
+            return line.first();
+        }
         if (hasRoom) {
-            return fromMiddle < MIDDLE_PER_FRONT * fromFront ? line.at(position) : line.first();
+            return fromMiddle < middleMax && fromFront >= MIDDLE_FIRST ? line.at(position) : line.first();
         }
         Ticket<C> last = line.at(1);
         return letsPass(last) ? last : line.first();
+    }
+
+    boolean holdUpFront() {
+        return fromFront == 0 && fromMiddle > 0;
     }
 
     boolean letsPass(Ticket<?> ticket) {
@@ -53,9 +64,15 @@ final class Probes {
         position = (position + GOLDEN_RATIO) % 1;
     }
 
-    void ended(Place place) {
+    void ended(Place place, long nanos) {
+        switch (place) {
+            case FRONT -> frontCallNanos = nanos;
+            case MIDDLE ->
+                middleMax = Math.max(
+                        MIDDLE_FIRST, Math.min(2 * fromMiddle, middleMax + (3 * nanos <= 2 * frontCallNanos ? 2 : -1)));
+            case LATE -> lateMax = LATE_FIRST;
+        }
         count(place, -1);
-        lateMax = place == Place.LATE ? LATE_FIRST : lateMax;
     }
 
     /// Lets more late calls start if the batch overtakes all of them, because then they are not in its queue.

@@ -48,8 +48,12 @@ public final class Resources<C> {
             return resource.isLimit ? 1 : amount;
         }
 
+        long free() {
+            return (resource.isLimit ? amount : resource.total) - resource.held;
+        }
+
         boolean fitsBeside(long others) {
-            return others <= (resource.isLimit ? amount : resource.total) - resource.held - units();
+            return others <= free() - units();
         }
     }
 
@@ -142,25 +146,38 @@ public final class Resources<C> {
         return !any(ticket, each -> !each.fitsBeside(each.resource.claimed));
     }
 
-    /// Keeps the amounts of a call from the later ones. If it waits at its `maxPerNode`, it keeps only that, so that
-    /// the backlog of a limited function does not keep others from free memory.
+    /// Keeps the amounts of some calls from the later ones. If they wait at their `maxPerNode`, they keep only that,
+    /// so that the backlog of a limited function does not keep others from free memory.
     ///
-    /// @return whether it is the first to claim them
-    boolean claim(Ticket<C> ticket) {
+    /// @param calls how many there are like this one
+    /// @return whether they are the first to claim them
+    boolean claim(Ticket<C> ticket, int calls) {
         @Nullable Reservation reservation = ticket.reservation;
         if (reservation == null) {
             return false;
         }
         boolean isFirst = !any(ticket, each -> each.resource.claimed > 0);
         boolean isAtLimit = any(ticket, each -> each.resource.isLimit && !each.fitsBeside(each.resource.claimed));
+        long served = Math.clamp(roomFor(ticket), 1, calls);
         for (Part each : reservation.parts) {
             if (!isAtLimit || each.resource.isLimit) {
-                each.resource.claimed =
-                        each.fitsBeside(each.resource.claimed) ? each.resource.claimed + each.units() : Long.MAX_VALUE;
+                long claimed = each.resource.claimed + served * each.units();
+                each.resource.claimed = claimed < 0 ? Long.MAX_VALUE : claimed;
             }
         }
         hasClaims = true;
         return isFirst && !isAtLimit;
+    }
+
+    /// For how many calls like this one the resources are free.
+    long roomFor(Ticket<C> ticket) {
+        long room = Integer.MAX_VALUE;
+        if (ticket.reservation != null) {
+            for (Part each : ticket.reservation.parts) {
+                room = Math.min(room, each.free() / each.units());
+            }
+        }
+        return Math.max(0, room);
     }
 
     /// Whether the calls that wait for the resources of a waiting call, itself included, would not all fit.

@@ -28,16 +28,18 @@ public final class Slots {
 
     /// Takes a slot for a new call, unless none is free or the queue wants one.
     public boolean tryTake() {
-        return !isWanted && take();
+        return !isWanted && take(limit);
     }
 
     /// Takes a slot for the queue. If there is none, the next ones are kept for it until [#wantNone].
-    public boolean takeOrWant() {
-        if (take()) {
+    ///
+    /// @param claimed how many must stay free for earlier calls
+    public boolean takeOrWant(long claimed) {
+        if (take(limit - claimed)) {
             return true;
         }
         isWanted = true;
-        return take();
+        return take(limit - claimed);
     }
 
     void wantNone() {
@@ -46,12 +48,12 @@ public final class Slots {
         }
     }
 
-    private boolean take() {
+    private boolean take(long most) {
         while (true) {
             long taken = counters.get(TAKEN);
-            if (taken - counters.getOpaque(RETURNED_SEEN) >= limit) {
+            if (taken - counters.getOpaque(RETURNED_SEEN) >= most) {
                 long returned = counters.get(RETURNED);
-                if (taken - returned >= limit) {
+                if (taken - returned >= most) {
                     return false;
                 }
                 counters.setOpaque(RETURNED_SEEN, returned);

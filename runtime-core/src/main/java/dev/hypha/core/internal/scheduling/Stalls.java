@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.scheduling;
 
 import dev.hypha.spi.NeedResources;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,13 +11,7 @@ import java.util.stream.Collectors;
 
 /// The escape from a queue that stands still, because running calls may wait for one that is queued. When a condition
 /// has let no call through for too long, it gives way as far as it rests on a measurement or on the order. What calls
-/// declare always holds.
-///
-/// | no progress at | for | then |
-/// |---|---|---|
-/// | the processors | a minute; less for calls that pause, or are usually short | the calls no longer count |
-/// | a function's limit | 2 s at one latch, else 8 s | the rest starts if the heap holds it, else an eighth more |
-/// | memory or `maxPerNode` | 2 s, while all holders wait for calls | the calls that fit overtake |
+/// declare always holds. `docs/queue-internals.md` has the times.
 ///
 /// @param <C> the type that represents calls
 final class Stalls<C> {
@@ -39,6 +34,7 @@ final class Stalls<C> {
     /// The holders of each resource whose holders all waited for calls at the last look.
     private Map<String, List<C>> blocked = Map.of();
 
+    private final List<Ticket<C>> overtaking = new ArrayList<>();
     private long lookedNanos;
 
     Stalls(RunningLoad<C> load, FunctionLimits<C> limits, Resources<C> resources, Readings readings) {
@@ -68,7 +64,12 @@ final class Stalls<C> {
                 raiseIfStalled(each, now);
             }
         }
-        return overtaking(lines, activities, now);
+        if (lines.isEmpty() || Math.abs(now - lookedNanos) >= MEETING_PATIENCE_NANOS) {
+            lookedNanos = now;
+            findOvertaking(lines, activities);
+        }
+        overtaking.removeIf(each -> each.state != Ticket.State.WAITING);
+        return overtaking;
     }
 
     private static long doubled(long patienceNanos, int times) {
@@ -106,15 +107,12 @@ final class Stalls<C> {
         }
     }
 
-    private List<Ticket<C>> overtaking(List<Line<C>> lines, Function<C, Activity> activities, long now) {
+    private void findOvertaking(List<Line<C>> lines, Function<C, Activity> activities) {
+        overtaking.clear();
         if (resources.inUse() == 0) {
             blocked = Map.of();
-            return List.of();
+            return;
         }
-        if (Math.abs(now - lookedNanos) < MEETING_PATIENCE_NANOS) {
-            return List.of();
-        }
-        lookedNanos = now;
         List<Line<C>> waiting = lines.stream()
                 .filter(each -> each.obstacle == Obstacle.RESOURCES)
                 .toList();
@@ -127,11 +125,12 @@ final class Stalls<C> {
         blocked.values()
                 .removeIf(holders -> holders.isEmpty()
                         || !holders.stream().map(activities).allMatch(Activity.WAITS_FOR_CALLS::equals));
-        return waiting.stream()
+        waiting.stream()
                 .filter(each -> each.key.resources().stream()
                         .anyMatch(name ->
                                 blocked.containsKey(name) && blocked.get(name).equals(before.get(name))))
                 .flatMap(each -> each.tickets.stream())
-                .toList();
+                .filter(resources::areFreeFor)
+                .forEach(overtaking::add);
     }
 }

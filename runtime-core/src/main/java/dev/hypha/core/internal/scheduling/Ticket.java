@@ -92,6 +92,11 @@ public final class Ticket<C> {
         return (usage == null && needsProcessor()) || (turn == null && needsTurn());
     }
 
+    /// One bit, which calls with about the same time share.
+    long urgency() {
+        return Long.highestOneBit(timeoutNanos);
+    }
+
     boolean needsProcessor() {
         return needs.slot() && (function.computes() || isDeclared());
     }

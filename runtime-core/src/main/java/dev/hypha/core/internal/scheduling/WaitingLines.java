@@ -36,7 +36,7 @@ final class WaitingLines<C> {
             }
         }
         ticket.state = Ticket.State.WAITING;
-        line.lastArrivalNanos = ticket.arrivedNanos;
+
         count(line, ticket, 1);
         return line;
     }

@@ -87,7 +87,7 @@ class CallQueueTest extends IgnoredEffects<Integer> {
     }
 
     private void end(Integer call) {
-        if (running.remove(call)) {
+        if (running.removeIf(call::equals)) {
             queue.slots().giveBack();
         }
         queue.leave(tickets.get(call), now);
@@ -117,6 +117,23 @@ class CallQueueTest extends IgnoredEffects<Integer> {
             end(small.remove());
         }
         assertEquals(List.of(large), running);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 100, false, 12", "100, 8, false, 12", "100, 8, true, 8"})
+    void theLimitOfAFunctionChangesNoRejection(int slots, long gpus, boolean rejecting, int accepted) {
+        var small = new CallQueue<Integer>(
+                new CallQueue.Capacity(slots, 4, 2, Map.of("gpu", gpus)), this, new SimulatedWorker(2), _ -> true);
+        FunctionProfile function = new FunctionProfile("work", false, false);
+        int calls = 0;
+        while (small.enter(
+                new Ticket<>(calls, function, callers.getFirst(), 0, calls, Needs.of(Map.of("gpu", 1L))),
+                rejecting,
+                now)) {
+            calls++;
+        }
+        assertEquals(2, running.size());
+        assertEquals(accepted, calls);
     }
 
     @Test

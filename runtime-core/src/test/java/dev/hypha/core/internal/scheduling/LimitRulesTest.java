@@ -80,8 +80,9 @@ class LimitRulesTest {
 
     @Test
     void callsWhoseArgumentsAreBeingDecodedShowNothing() {
-        worker.spawn(function, 100, new Decodes(1_500), new Waits(150), new Allocates(36), new Waits(1_000));
-        assertHeapHolds();
+        worker.spawn(function, 100, new Decodes(1_500), new Waits(1_000));
+        worker.pass(1_900);
+        atMost(8, function.mostAtOnce);
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What holds for every workload, on batches that a seed draws. Times are virtual milliseconds.
 class QueueLawsTest {
@@ -66,6 +67,37 @@ class QueueLawsTest {
                 Needs.of(Map.of(NeedResources.PROCESSORS, 1L)))) {
             assertTrue(mostAtOnce(10_000, needs, steps) <= plain, needs::toString);
         }
+    }
+
+    /// Two groups that each meet would otherwise get a part of the node, and wait for ever.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLimitThatStillGrowsDoesNotChangeTheOrder(boolean byResource) {
+        SimulatedWorker worker = new SimulatedWorker(2, byResource ? 10_000 : 10);
+        worker.needs = byResource ? Needs.of(Map.of("licence", 100L)) : Needs.SLOT;
+        for (Function group : List.of(new Function(), new Function())) {
+            worker.spawn(group, 10, new SimulatedWorker.WaitsUntil(() -> group.mostAtOnce == 10));
+        }
+        worker.finish();
+        assertTrue(worker.millis < 2_000);
+    }
+
+    /// A call that has a consent is lost with its node.
+    @ParameterizedTest
+    @CsvSource({"200, 140, 0", "200, 1000, 4", "50, 400, 8"})
+    void aLargeBatchKeepsFewConsents(int millis, int after, int most) {
+        SimulatedWorker worker = new SimulatedWorker(2);
+        worker.needs = Needs.of(Map.of(NeedResources.limitOf("work"), 4L));
+        Function function = new Function();
+        worker.spawn(function, 500, new Waits(millis));
+        while (worker.millis < after) {
+            worker.spawn(function, 1, new Waits(millis));
+            worker.pass(70);
+        }
+        assertTrue(worker.queue.waitingCalls().stream()
+                        .filter(each -> !each.ticket.consent.isReturned())
+                        .count()
+                <= most);
     }
 
     @Test

@@ -63,7 +63,7 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     final class Call {
         private final Function function;
         private final Deque<Step> steps;
-        private final Ticket<Call> ticket;
+        final Ticket<Call> ticket;
         private final int arrived = millis;
         private double done;
         private boolean hasNewThread;

@@ -10,6 +10,7 @@ import dev.hypha.core.internal.scheduling.SimulatedWorker.Function;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Queries;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Step;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
@@ -86,10 +87,10 @@ class UnevenCallsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 200, 50", "4, 500, 20", "40, 50, 200"})
-    void aSortedBatchRunsItsAccountsSideBySide(int accounts, int each, int millis) {
+    @CsvSource({"10, 200, 50, 20", "4, 500, 20, 20", "40, 50, 200, 40"})
+    void aSortedBatchRunsItsAccountsSideBySide(int accounts, int each, int millis, int seconds) {
         trickle(40, 100, i -> new Books(i, millis));
-        assertBurstEndsIn(20_000, accounts * each, i -> new Books(i / each, millis));
+        assertBurstEndsIn(1_000 * seconds, accounts * each, i -> new Books(i / each, millis));
     }
 
     @ParameterizedTest
@@ -126,6 +127,38 @@ class UnevenCallsTest {
         }
         worker.finish();
         assertTrue(function.mostAtOnce <= 200, () -> function.mostAtOnce + " ran at once");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 400})
+    void andFromASecondBatchWithADeadline(int millis) {
+        worker.within = 30_000;
+        for (int batch = 0; batch < 2; batch++) {
+            function.mostAtOnce = 0;
+            worker.spawn(function, 300, new Queries(batch == 0 ? 200 : millis));
+            worker.finish();
+            worker.pass(1_000);
+        }
+        assertTrue(function.mostAtOnce <= 100, () -> function.mostAtOnce + " ran at once");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 0", "64, 0", "64, 1", "10000, 0"})
+    void callsThatAppendInOrderAreNotHeldUpByThoseThatPassThem(int slots, int apart) {
+        SimulatedWorker node = new SimulatedWorker(2, slots);
+        List<Call> calls = new ArrayList<>();
+        for (int i = 0; i < 1_000; i++) {
+            int before = i - 1;
+            calls.addAll(node.spawn(
+                    function,
+                    1,
+                    new Waits(10),
+                    new SimulatedWorker.Polls(() -> before < 0 || calls.get(before).ended > 0),
+                    new Waits(9)));
+            node.pass(apart);
+        }
+        node.finish();
+        assertTrue(node.millis <= 12_000, () -> "it took " + node.millis);
     }
 
     @Test
