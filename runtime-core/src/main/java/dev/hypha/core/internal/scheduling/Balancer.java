@@ -184,7 +184,9 @@ public final class Balancer<N, C> {
         boolean isIdle = state.reportedIdle || (state.returning == 0 && nodes.load(to) < processors);
         long pause = state.reportedIdle || !state.hasReceived ? Long.MAX_VALUE : now - state.receivedNanos;
         @Nullable
-        Backlog from = pause < ARRIVAL_NANOS ? null : longest(nodes, sources, to, !isIdle && pause < REPORT_NANOS);
+        Backlog from = pause < (state.returning > 0 ? REPORT_NANOS : ARRIVAL_NANOS)
+                ? null
+                : longest(nodes, sources, to, !isIdle && pause < REPORT_NANOS);
         if (from == null) {
             return List.of();
         }
