@@ -130,7 +130,7 @@ final class NodeQueue implements ExecutionHost.Grants {
         Ticket<Execution> ticket = call.newTicket();
         AtomicBoolean isRejected = new AtomicBoolean();
         change((_, now) -> {
-            if (call.ticket == null) {
+            if (ticket.isNew()) {
                 call.ticket = ticket;
                 call.state().waitFor(Wait.QUEUE);
             }

@@ -57,6 +57,9 @@ final class QueueEffects implements Effects<Execution> {
             call.state().hold(CalleeState.RESOURCES);
         }
         call.state().hold(call.ungated ? 0 : CalleeState.SLOT);
+        if (ticket != null && !ticket.hasResources() && ticket.turn() == null && ticket.usage() == null) {
+            call.ticket = null; // it has only waited for a slot, and ends like any quick call
+        }
         call.state().leave(Wait.QUEUE);
         due.add(start);
     }

@@ -129,6 +129,10 @@ public final class Ticket<C> {
         return usage;
     }
 
+    public boolean isNew() {
+        return state == State.NEW;
+    }
+
     public boolean hasResources() {
         return reservation != null;
     }
