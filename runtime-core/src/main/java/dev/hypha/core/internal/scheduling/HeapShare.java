@@ -16,6 +16,7 @@ final class HeapShare {
     private static final double SHARE_MAX = 0.95;
     private static final double SHARE_OF_REPEATS = 0.7;
     private static final long TRIAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final int SETTLING_READINGS = 3;
     private static final int TRIAL_DOUBLINGS_MAX = 7;
 
     private final boolean pooled;
@@ -23,6 +24,9 @@ final class HeapShare {
     private long liveBefore;
     private long usedBefore;
     private int calls;
+
+    /// Follows [#calls] with the delay of a few readings.
+    private double settledCalls;
 
     private @Nullable HeapTrial trial;
     private int lent;
@@ -43,6 +47,7 @@ final class HeapShare {
     private void begin(long used) {
         liveBefore = usedBefore = used;
         calls = 0;
+        settledCalls = 0;
         trial = null;
         confirmations = 0;
         lent = 0;
@@ -54,6 +59,7 @@ final class HeapShare {
         liveBefore = Math.min(liveBefore, now.live());
         usedBefore = Math.min(usedBefore, now.used());
 
+        settledCalls += calls == 0 ? running : (calls - settledCalls) / SETTLING_READINGS;
         calls = Math.max(calls, running);
     }
 
@@ -65,7 +71,7 @@ final class HeapShare {
     int fitting() {
         int byLive = fitting(SHARE, liveBefore, heap.live());
         // Blocked calls cause no collection, so their objects may fill the whole young generation unnoticed.
-        boolean isFilling = heap.live() - liveBefore > SHARE / 2 * (heap.max() - liveBefore);
+        boolean isFilling = heap.live() - liveBefore > SHARE / 3 * (heap.max() - liveBefore);
         return (isFilling
                         ? Math.min(byLive, Math.max(calls, fitting(SHARE_WITH_GARBAGE, liveBefore, heap.used())))
                         : byLive)
@@ -74,7 +80,12 @@ final class HeapShare {
 
     /// How many fit even if none of the new objects is garbage.
     int surelyFitting() {
-        return fitting(SHARE, usedBefore, heap.used());
+        return withoutNewest(fitting(SHARE, usedBefore, heap.used()));
+    }
+
+    /// Lowers a number of calls that seem to fit, because those that have just started may not have allocated yet.
+    int withoutNewest(int fitting) {
+        return settledCalls >= 0.9 * calls ? fitting : (int) (fitting * settledCalls / calls);
     }
 
     /// Whether more calls like the running ones would just fit, if the new objects are garbage.

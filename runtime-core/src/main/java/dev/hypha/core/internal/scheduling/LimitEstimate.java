@@ -375,8 +375,11 @@ final class LimitEstimate {
                 && !hadFullHeap
                 && !hasPrograms
                 && (hasEnds ? times.isFlat() : now - piledUpNanos >= CAUTION_NANOS);
-        long leap = onlyWait ? Math.min(4L * calls, heap.surelyFitting()) : 0;
-        int most = times.expectsEnds(now - silentSinceNanos) ? Math.min(fitting, times.supported()) : fitting;
+
+        // Only half of the way, because the next steps come before its calls have allocated.
+        long leap = onlyWait ? Math.min(4L * calls, heap.surelyFitting() / 2) : 0;
+        int most = Math.min(
+                heap.withoutNewest(fitting), times.expectsEnds(now - silentSinceNanos) ? times.supported() : fitting);
         if (most > calls) {
             raise((int) Math.min(most, Math.max(leap, calls + 1L + calls / 4)), now);
         }

@@ -156,7 +156,7 @@ class ConcurrencyLimitTest {
                     new Waits(4_000));
             worker.finish();
 
-            atMost(begun + 8_000, function.lastEnd);
+            atMost(begun + 9_500, function.lastEnd);
         }
     }
 

@@ -15,6 +15,7 @@ import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Workloads that each fail without one rule of the [LimitEstimate]. A rule that no workload needs should go. Times
@@ -68,7 +69,7 @@ class LimitRulesTest {
             trickle(5, 100, new Waits(50));
             worker.megabytes += 10;
         }
-        assertBurstStartsIn(1_000, 500, new Waits(50));
+        assertBurstStartsIn(2_000, 500, new Waits(50));
     }
 
     @Test
@@ -83,6 +84,14 @@ class LimitRulesTest {
         worker.spawn(function, 100, new Decodes(1_500), new Waits(1_000));
         worker.pass(1_900);
         atMost(8, function.mostAtOnce);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, 1", "110, 1", "190, 1", "190, 270"})
+    void aLeapLeavesRoomForCallsThatAllocateAfterADownload(int download, int youngMegabytes) {
+        worker.youngMegabytes = youngMegabytes;
+        worker.spawn(function, 100, new Waits(download), new Allocates(25), new Waits(500));
+        assertHeapHolds();
     }
 
     @Test
