@@ -82,8 +82,7 @@ public final class Balancer<N, C> {
     private final SequencedMap<Key<N>, Backlog> backlogs = new LinkedHashMap<>();
     private final Map<C, Backlog> waiting = new HashMap<>();
 
-    /// The last call that was taken back for each node, until it has come back. Only then does that node's load show
-    /// it.
+    /// The last call of each move, until it has come back. Only then does the load of its new node show it.
     private final Map<C, NodeState> returning = new HashMap<>();
 
     private NodeState state(N node) {
