@@ -40,6 +40,7 @@ final class Faults {
 
     private final Scheduler scheduler = Scheduler.current();
     private final List<Fault> choices = new ArrayList<>(List.of(Fault.values()));
+    private final List<NodeId> suspects = new ArrayList<>();
     private final RandomGenerator random;
     private final Cluster cluster;
     private final Journal journal;
@@ -98,6 +99,11 @@ final class Faults {
             case FENCE ->
                 ban(Trouble.FENCE, victim, node -> node.fence("a fault", FencePolicy.IDEMPOTENT_ONLY), Node::unfence);
         }
+        if (cluster.shape.realMembership()
+                && journal.incidents.has(Trouble.SILENCE)) { // it cannot refute a suspicion in time
+            suspects.forEach(each -> journal.incidents.add(each.name(), Trouble.BROKEN_CONNECTION));
+            suspects.clear();
+        }
     }
 
     private void breakLinks(NodeProcess victim, Consumer<SimulatedLink> how) {
@@ -124,6 +130,7 @@ final class Faults {
     }
 
     private void suspect(NodeId node) {
+        suspects.add(node);
         journal.incidents.add(node.name(), Trouble.CHANGED_WORKERS);
         cluster.tellOthers(node, peers -> peers.suspect(node));
     }

@@ -30,12 +30,12 @@ public final class SimulatedNetwork {
 
     /// Lets a node read nothing for a time.
     public void holdInbound(String node, Duration time) {
-        inboundHeldUntil.put(node, System.nanoTime() + time.toNanos());
+        inboundHeldUntil.merge(node, System.nanoTime() + time.toNanos(), Math::max);
     }
 
     /// Lets nothing that a node writes arrive for a time.
     public void holdOutbound(String node, Duration time) {
-        outboundHeldUntil.put(node, System.nanoTime() + time.toNanos());
+        outboundHeldUntil.merge(node, System.nanoTime() + time.toNanos(), Math::max);
     }
 
     /// Whether a hold has not ended yet.

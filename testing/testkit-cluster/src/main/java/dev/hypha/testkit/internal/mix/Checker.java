@@ -213,9 +213,16 @@ public final class Checker {
 
     /// A parent does not stop either while it waits for a child on a silent node, or for a stubborn one.
     private boolean mayBeAbandoned(Plan plan) {
-        return plan.has(Feature.STUBBORN)
+        return includesStubborn(plan)
                 || (plan.has(Feature.NESTED) && around.any(SILENCE))
                 || (plan.has(Feature.UNINTERRUPTIBLE) && plan.mix().used().contains(Feature.STUBBORN));
+    }
+
+    /// The end of a scope waits for a stubborn descendant for the whole grace, and so can use up that of its owner.
+    private boolean includesStubborn(Plan plan) {
+        return calls.values().stream()
+                .map(CallHistory::plan)
+                .anyMatch(each -> each.has(Feature.STUBBORN) && each.isWithin(plan));
     }
 
     private void checkReasons(CallHistory call) {
