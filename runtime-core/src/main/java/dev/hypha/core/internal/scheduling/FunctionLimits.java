@@ -119,9 +119,13 @@ public final class FunctionLimits<C> {
     /// To people, a limit that stays low because all processors are in use is a lack of processors.
     Obstacle shownObstacle(Line<C> line) {
         boolean lacksProcessor = line.obstacle == Obstacle.FUNCTION_LIMIT
-                && (line.key.function().load >= processors * Usage.PROCESSOR
+                && (usesAllProcessors(line.key.function())
                         || line.key.function().limit.reached().isEmpty());
         return lacksProcessor ? Obstacle.PROCESSOR : line.obstacle;
+    }
+
+    private boolean usesAllProcessors(FunctionProfile function) {
+        return function.load >= processors * Usage.PROCESSOR;
     }
 
     int room(FunctionProfile function, Needs needs) {
@@ -147,7 +151,9 @@ public final class FunctionLimits<C> {
                             new NodeReadings.Limit(
                                     each.name,
                                     limit.calls(),
-                                    limit.kind().name().toLowerCase(Locale.ROOT))));
+                                    (usesAllProcessors(each) ? LimitReason.PROCESSORS : limit.kind())
+                                            .name()
+                                            .toLowerCase(Locale.ROOT))));
         }
         return List.copyOf(byName.values());
     }
