@@ -132,7 +132,7 @@ public final class Checker {
         boolean onBothSides = plan.has(Feature.DETACHED) && plan.has(Feature.RETRIES) && around.any(BROKEN_CONNECTION);
         boolean mayMove = plan.has(Feature.CHECKPOINTS) && around.any(CHANGED_WORKERS);
         // An idempotent run that a drain has cancelled uses no attempt.
-        long cutOff = around.any(CUT_OFF) ? call.stops("CANCELLED") : 0;
+        long cutOff = around.any(CUT_OFF) ? Math.max(call.stops("CANCELLED"), drainsThatName(call)) : 0;
         Set<String> seen = new HashSet<>();
         for (CallEvent start : call.all(Kind.STARTED)) {
             require(
@@ -223,6 +223,14 @@ public final class Checker {
         return calls.values().stream()
                 .map(CallHistory::plan)
                 .anyMatch(each -> each.has(Feature.STUBBORN) && each.isWithin(plan));
+    }
+
+    /// A function may throw before it notices that it is cut off.
+    private long drainsThatName(CallHistory call) {
+        return around.warnings().stream()
+                .filter(line -> line.contains("HYP-CALL-019")
+                        && call.all(Kind.STARTED).stream().anyMatch(start -> line.contains(start.task())))
+                .count();
     }
 
     private void checkReasons(CallHistory call) {
