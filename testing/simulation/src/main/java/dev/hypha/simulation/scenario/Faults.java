@@ -40,7 +40,6 @@ final class Faults {
 
     private final Scheduler scheduler = Scheduler.current();
     private final List<Fault> choices = new ArrayList<>(List.of(Fault.values()));
-    private final List<NodeId> suspects = new ArrayList<>();
     private final RandomGenerator random;
     private final Cluster cluster;
     private final Journal journal;
@@ -99,11 +98,6 @@ final class Faults {
             case FENCE ->
                 ban(Trouble.FENCE, victim, node -> node.fence("a fault", FencePolicy.IDEMPOTENT_ONLY), Node::unfence);
         }
-        if (cluster.shape.realMembership()
-                && journal.incidents.has(Trouble.SILENCE)) { // it cannot refute a suspicion in time
-            suspects.forEach(each -> journal.incidents.add(each.name(), Trouble.BROKEN_CONNECTION));
-            suspects.clear();
-        }
     }
 
     private void breakLinks(NodeProcess victim, Consumer<SimulatedLink> how) {
@@ -116,6 +110,9 @@ final class Faults {
         Duration time = isLong ? LONG_HOLD : Mix.moment(random);
         if (isLong) {
             journal.incidents.add(node, Trouble.SILENCE);
+        }
+        if (isLong && cluster.shape.realMembership()) { // whose earliest verdict comes a little sooner
+            journal.incidents.add(node, Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS);
         }
         int directions = random.nextInt(3);
         if (directions != 0) {
@@ -130,7 +127,6 @@ final class Faults {
     }
 
     private void suspect(NodeId node) {
-        suspects.add(node);
         journal.incidents.add(node.name(), Trouble.CHANGED_WORKERS);
         cluster.tellOthers(node, peers -> peers.suspect(node));
     }
