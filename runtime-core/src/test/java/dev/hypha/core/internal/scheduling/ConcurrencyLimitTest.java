@@ -143,8 +143,8 @@ class ConcurrencyLimitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 36", "200, 4", "240, 4"})
-    void callsThatWaitForEachOtherGetMoreThanTheirShareOfTheHeap(int calls, int megabytes) {
+    @CsvSource({"20, 36, 8000", "200, 4, 8000", "240, 4, 8200"})
+    void callsThatWaitForEachOtherGetMoreThanTheirShareOfTheHeap(int calls, int megabytes, int millis) {
         for (int batch = 0; batch < 3; batch++) {
             int begun = worker.millis;
             function.mostAtOnce = 0;
@@ -156,7 +156,7 @@ class ConcurrencyLimitTest {
                     new Waits(4_000));
             worker.finish();
 
-            atMost(begun + 9_500, function.lastEnd);
+            atMost(begun + millis, function.lastEnd);
         }
     }
 
