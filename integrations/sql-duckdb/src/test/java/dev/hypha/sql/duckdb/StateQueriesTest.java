@@ -98,6 +98,7 @@ class StateQueriesTest {
                 report.steps().stream().map(SqlReport.Step::rows).toList());
         assertTrue(report.isComplete() && report.bytesMoved() < 300, report::toString);
 
+        awaitRows("60", "select count(*) from tasks where state = 'RUNNING'"); // they start one after the other
         SqlResult running = sql.query(
                 "select count(distinct id) from tasks where state = ? and attempt <= 1", TaskInfo.State.RUNNING);
         assertEquals("60", rows(running));
