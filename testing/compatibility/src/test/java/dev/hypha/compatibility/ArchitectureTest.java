@@ -52,6 +52,7 @@ class ArchitectureTest {
             core.internal.children: processes sql-duckdb
             # A child JVM runs a call with the node's own parts, and answers in the node's own form.
             core.internal.callee: processes
+            core.internal.scheduling.ProcessTurn: durable
             core.internal.frames: processes
             core.internal.support.TimeLimit: processes
             blobs.internal.ValueFiles: processes

@@ -5,26 +5,19 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Lets the calls of one class follow each other in the memory of a child process, for a turn. If classes alternated
-/// in the order of their calls, nearly each call would end one JVM and start another.
+/// Gives each class a [ProcessTurn] in the memory for child processes.
 ///
 /// @param <C> the type that represents calls
 final class ProcessTurns<C> {
-    private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-    /// Between these times, a turn ends when so many calls have shared its start.
-    private static final int CALLS = 40;
 
     private final Map<Ticket<C>, Turn> running = new HashMap<>();
 
     /// The turns whose last call has ended.
     private final List<Turn> open = new ArrayList<>();
 
-    private record Turn(Object processClass, long begunNanos, int calls) {
+    private record Turn(Object processClass, ProcessTurn time) {
         boolean isFor(Ticket<?> ticket) {
             return processClass.equals(ticket.needs.processClass());
         }
@@ -33,16 +26,18 @@ final class ProcessTurns<C> {
     void granted(Ticket<C> ticket, long now) {
         @Nullable Object processClass = ticket.needs.processClass();
         if (processClass != null && !running.containsKey(ticket)) {
-            Turn turn =
-                    open.stream().filter(each -> each.isFor(ticket)).findFirst().orElse(new Turn(processClass, now, 0));
-            running.put(ticket, new Turn(processClass, turn.calls <= 1 ? now : turn.begunNanos, turn.calls + 1));
+            Turn turn = open.stream()
+                    .filter(each -> each.isFor(ticket))
+                    .findFirst()
+                    .orElse(new Turn(processClass, ProcessTurn.NEW));
+            running.put(ticket, new Turn(processClass, turn.time.withCall(now)));
             open.remove(turn);
         }
     }
 
     void ended(Ticket<C> ticket, long now) {
         @Nullable Turn turn = running.isEmpty() ? null : running.remove(ticket);
-        if (turn != null && now - turn.begunNanos < (turn.calls < CALLS ? LONGEST_NANOS : SHORTEST_NANOS)) {
+        if (turn != null && turn.time.goesOn(now)) {
             open.add(turn);
         }
     }

@@ -1,6 +1,7 @@
 package dev.hypha.durable.internal.worker;
 
 import dev.hypha.Placement;
+import dev.hypha.core.internal.scheduling.ProcessTurn;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.store.Claim;
@@ -62,7 +63,7 @@ final class Claimer {
         final CallKind kind;
         final Placement placement;
         final ClaimPause pause = new ClaimPause();
-        final ProcessTurn processTurn = new ProcessTurn();
+        ProcessTurn processTurn = ProcessTurn.NEW;
         long lastTurn;
 
         Queue(CallKind kind) {
@@ -228,7 +229,10 @@ final class Claimer {
 
     /// @param slots those that are taken for the calls
     private int claimFrom(DurableStore store, long lease, Source source, int slots) {
-        if (!(source.code.function instanceof ProcessFunction && source.queue.processTurn.goesOn(System.nanoTime()))) {
+        long now = System.nanoTime();
+        source.queue.processTurn = source.queue.processTurn.withCall(now);
+        if (!(source.code.function instanceof ProcessFunction && source.queue.processTurn.goesOn(now))) {
+            source.queue.processTurn = ProcessTurn.NEW;
             source.queue.lastTurn = ++turns;
         }
         int started = 0;
