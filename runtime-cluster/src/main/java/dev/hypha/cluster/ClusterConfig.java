@@ -171,6 +171,8 @@ public record ClusterConfig(
                 ConfigKey.CLOSE_ON_SHUTDOWN.text(),
                 ConfigKey.EXIT_WHEN_STUCK_FOR.text(),
                 ConfigKey.QUORUM_MEMBERS.text(),
+                ConfigKey.RECONNECT_GRACE.text(),
+                ConfigKey.DEAD_AFTER.text(),
                 ConfigKey.REPLICA.text(),
                 ConfigKey.SLOW_START.text(),
                 ConfigKey.NODE_SETUPS.text(),
@@ -224,8 +226,12 @@ public record ClusterConfig(
 
     /// The value of `exit-when-stuck-for`; empty for `never`.
     Optional<Duration> exitWhenStuckFor() {
-        return Optional.ofNullable(observation.settings().get(ConfigKey.EXIT_WHEN_STUCK_FOR.text()))
-                .map(Durations::parse);
+        return duration(ConfigKey.EXIT_WHEN_STUCK_FOR);
+    }
+
+    /// The value of such a key, if it is given.
+    Optional<Duration> duration(ConfigKey key) {
+        return Optional.ofNullable(observation.settings().get(key.text())).map(Durations::parse);
     }
 
     /// Whether a node that is part of a program is set up by the [dev.hypha.spi.NodeSetup]s on the class path.

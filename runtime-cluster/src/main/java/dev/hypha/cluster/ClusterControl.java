@@ -130,6 +130,7 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
 
     boolean declareGone(NodeId other) {
         LOG.info("node {}: an operator declares {} gone", node.id(), other);
+        node.peers().gone(other, "it is known to be gone");
         return membership.declareGone(other);
     }
 

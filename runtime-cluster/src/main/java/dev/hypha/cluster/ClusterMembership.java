@@ -83,6 +83,9 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
         // joins of a thousand workers.
         this.core = new Membership(
                 self, self.facts().runsCalls() ? options : options.withJoinJitterMillis(0), new SplittableRandom());
+        // Less than a suspicion lasts, so that the last bytes of a dead node do not delay its verdict.
+        Duration recently = Duration.ofMillis(options.suspicionMinMillis() * 3 / 4);
+        core.spare(suspect -> gossip.hasMovedBulkWithin(suspect, recently));
         this.watcher = watcher;
         this.isClient = !self.facts().runsCalls();
         this.periodMillis = 10 * options.probeIntervalMillis();

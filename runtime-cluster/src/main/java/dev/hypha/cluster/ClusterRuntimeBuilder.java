@@ -174,6 +174,16 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Lets connections resume after a break, so that no call is lost while both nodes live. The smaller value of the
+    /// two nodes holds.
+    ///
+    /// @param grace how long calls wait for that; zero by default
+    /// @return this
+    public ClusterRuntimeBuilder reconnectGrace(Duration grace) {
+        settings.reconnectGrace(grace);
+        return this;
+    }
+
     /// Adds nodes to connect to. The list may be the same on all nodes: an endpoint that belongs to this node
     /// itself is skipped.
     ///

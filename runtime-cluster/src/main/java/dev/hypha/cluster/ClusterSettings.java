@@ -65,6 +65,7 @@ final class ClusterSettings {
     int clusterSize;
     Set<NodeId> quorumMembers = Set.of();
     MembershipOptions membership = MembershipOptions.DEFAULT;
+    Duration reconnectGrace = Duration.ZERO;
     final Map<String, String> labels = new LinkedHashMap<>();
     final List<Taint> taints = new ArrayList<>();
     final Map<String, Long> resources = new LinkedHashMap<>();
@@ -91,7 +92,24 @@ final class ClusterSettings {
     final List<RuntimeListener> listeners = new ArrayList<>();
     Map<String, String> observation = Map.of();
     final Map<String, String> services = new HashMap<>();
-    Function<SecurityProvider, Transport> transport = provider -> Transports.open(TransportOptions.DEFAULTS, provider);
+    Function<SecurityProvider, Transport> transport = provider -> Transports.open(transportOptions(), provider);
+
+    /// Pings must not end a connection before membership's patience is over.
+    private TransportOptions transportOptions() {
+        TransportOptions usual = TransportOptions.DEFAULTS;
+        long pings =
+                Math.ceilDiv(membership.suspicionMinMillis(), usual.pingAfter().toMillis());
+        return TransportOptions.builder()
+                .pingsMissedMax(Math.clamp(pings, usual.pingsMissedMax(), Integer.MAX_VALUE))
+                .build();
+    }
+
+    void reconnectGrace(Duration grace) {
+        if (grace.isNegative()) {
+            throw new IllegalArgumentException("the reconnect grace must not be negative, was " + grace);
+        }
+        reconnectGrace = grace;
+    }
 
     void cluster(String name) {
         if (name.isBlank()) {
@@ -150,6 +168,9 @@ final class ClusterSettings {
         insecure = network.insecure();
         closeOnShutdown = config.closeOnShutdown();
         exitWhenStuckFor = config.exitWhenStuckFor().or(() -> exitWhenStuckFor);
+        config.duration(ConfigKey.RECONNECT_GRACE).ifPresent(this::reconnectGrace);
+        config.duration(ConfigKey.DEAD_AFTER)
+                .ifPresent(time -> membership = membership.withSuspicionMinMillis(time.toMillis()));
         slowStart = slowStart && config.slowStart();
         logContextKeys.addAll(config.logContextKeys());
         config.settings().forEach(setups::setting);

@@ -1,10 +1,12 @@
 package dev.hypha.cluster;
 
 import dev.hypha.core.NodeOptions;
+import dev.hypha.membership.MembershipOptions;
 import dev.hypha.security.tls.TlsOptions;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
 import dev.hypha.spi.internal.Durations;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -35,6 +37,11 @@ enum ConfigKey {
     CANCEL_GRACE("cancel-grace", Kind.DURATION, Durations.text(NodeOptions.DEFAULT.cancelGrace())),
     PLACEMENT_TIMEOUT("placement-timeout", Kind.DURATION, Durations.text(NodeOptions.DEFAULT.placementTimeout())),
     DRAIN_TIMEOUT("drain-timeout", Kind.DURATION, Durations.text(NodeOptions.DEFAULT.drainTimeout())),
+    RECONNECT_GRACE("reconnect-grace", Kind.DURATION, "0s"),
+    DEAD_AFTER(
+            "dead-after",
+            Kind.DURATION,
+            Durations.text(Duration.ofMillis(MembershipOptions.DEFAULT.suspicionMinMillis()))),
     CLOSE_ON_SHUTDOWN("close-on-shutdown", Kind.FLAG, "false"),
     EXIT_WHEN_STUCK_FOR("exit-when-stuck-for", Kind.TEXT, "never"),
     NODE_SETUPS("node-setups", Kind.FLAG, "false"),

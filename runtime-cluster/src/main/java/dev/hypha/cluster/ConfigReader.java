@@ -189,6 +189,9 @@ final class ConfigReader {
         }
         value(ConfigKey.EXIT_WHEN_STUCK_FOR, "never, or a duration such as 30s or 2m", ConfigReader::durationOrNever)
                 .ifPresent(time -> said.put(ConfigKey.EXIT_WHEN_STUCK_FOR.text(), time.toString()));
+        Map.of(ConfigKey.RECONNECT_GRACE, Duration.ZERO, ConfigKey.DEAD_AFTER, Duration.ofSeconds(1))
+                .forEach((key, min) -> optional(key, "a duration", text -> text)
+                        .ifPresent(_ -> said.put(key.text(), duration(key, min).toString())));
         optional(ConfigKey.APPLICATION_VERSION, "a text", text -> text)
                 .filter(text -> !text.isEmpty())
                 .ifPresent(text -> said.put(ConfigKey.APPLICATION_VERSION.text(), text));

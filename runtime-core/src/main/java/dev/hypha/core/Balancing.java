@@ -101,12 +101,26 @@ final class Balancing {
     /// A call stays if its node may remember something for its idempotency key or affinity, which is worth the wait,
     /// or if its placement allows only that node. It also stays if it may have run there, or is kept apart from
     /// others.
-    private static boolean isBound(SpawnedCall<?> call) {
+    static boolean isBound(SpawnedCall<?> call) {
         return call.known().history().isResent()
                 || SuspectCalls.isSuspect(call)
                 || call.hasKey()
                 || Chooser.isWorthWaiting(call.call().placement().strategy())
                 || call.call().placement().rules().node().isPresent();
+    }
+
+    /// Whether a node could have a call that waits elsewhere.
+    boolean mayTake(Destination other, SpawnedCall<?> spawned) {
+        Call<?> call = spawned.call();
+        return other.welcomes(call)
+                && !other.isHardToReach()
+                && !(other.link == null && node.status().isDraining())
+                && node.status().fenceRefusal(call.function(), other.link == null) == null
+                && !spawned.known()
+                        .history()
+                        .failedNodes()
+                        .contains(other.info().id())
+                && !health.skipped(call).contains(other.info().id());
     }
 
     /// With any other strategy, the program has decided how many calls each node gets.
@@ -241,17 +255,13 @@ final class Balancing {
         @Override
         public boolean mayMove(Balancer.Move<NodeId, SpawnedCall<?>> move) {
             SpawnedCall<?> spawned = move.call();
-            NodeId to = move.to();
+
             Call<?> call = spawned.call();
             @Nullable Destination present = workers.get(move.from());
-            @Nullable Destination other = workers.get(to);
+            @Nullable Destination other = workers.get(move.to());
             return other != null
-                    && other.welcomes(call)
+                    && mayTake(other, spawned)
                     && !other.isFull(call.placement().rules().resources())
-                    && !(other.link == null && node.status().isDraining())
-                    && node.status().fenceRefusal(call.function(), other.link == null) == null
-                    && !spawned.known().history().failedNodes().contains(to)
-                    && !health.skipped(call).contains(to)
                     && (present == null || Chooser.isAsNear(call.placement().strategy(), present.info(), other.info()))
                     && (move.fromFull()
                             ? destinations.roomFor(spawned, move.from(), Balancing.this::isBusy) != null

@@ -51,6 +51,7 @@ final class CalleeSession implements FrameHandler {
     private final CallNews news = new CallNews();
     private final IdRing<RemoteExecution> calls = new IdRing<>();
     private final IncomingCalls incoming;
+    private final LinkBreak interruption;
 
     private volatile boolean closed;
     private volatile @Nullable ValueCodec agreed;
@@ -74,6 +75,10 @@ final class CalleeSession implements FrameHandler {
         this.backlogs = new Backlogs(connection, callers.direct());
         this.inlets = new ChannelInlets(executions.host().channels(), connection, callers);
         this.orphans = new OrphanedCalls(node, executions, voting, connection.peer());
+        if (!knows(Features.STRANGERS)) {
+            voting.dialledBy(connection);
+        }
+        this.interruption = new LinkBreak(node, connection, false, () -> {});
         this.incoming = new IncomingCalls(node, this, callers, calls);
     }
 
@@ -127,6 +132,16 @@ final class CalleeSession implements FrameHandler {
         incoming.startAll();
     }
 
+    @Override
+    public void onInterrupted(CloseReason reason) {
+        interruption.interrupted(reason);
+    }
+
+    @Override
+    public void onResumed() {
+        interruption.resumed();
+    }
+
     // ---- called by executions
 
     /// Reports whether the node is stuck; again if that has changed meanwhile, as two reports may overtake each other.
@@ -165,6 +180,10 @@ final class CalleeSession implements FrameHandler {
     // ---- called by timers and drains
 
     void tellNews() {
+        if (interruption.isInterrupted()) {
+            interruption.look();
+            return; // news would pile up, and only the last ones count
+        }
         news.tell(calls);
         if (!closed && knows(Features.NESTED_AND_BACKLOG)) {
             backlogs.look(calls);
@@ -252,10 +271,33 @@ final class CalleeSession implements FrameHandler {
         return closed;
     }
 
+    /// Gives a silent caller up: at once, or at the end of the grace.
+    void declaredDead(CloseReason reason) {
+        interruption.declaredDead(() -> giveUp(reason));
+    }
+
     /// Ends the connection of a caller that was declared dead, even if it hangs. The event loop then ends its calls.
     void giveUp(CloseReason reason) {
         orphans.callerDead(false);
         managed.giveUp(reason);
+    }
+
+    /// Ends the copy of a task that its caller has taken back during a break, and so without waiting for the answer.
+    ///
+    /// @return whether there is such a copy, and it will never start
+    boolean replaceTakenBack(long sequence) {
+        if (closed || managed.counts().resumptions() == 0) {
+            return false;
+        }
+        for (RemoteExecution each : calls.all()) {
+            if (each.isTakenBack()
+                    && each.id().sequence() == sequence
+                    && each.state().preventStart()) {
+                each.replaced = true;
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Ends the waiting copy of a task that has come again over another connection. So the caller has lost this one,
@@ -292,6 +334,10 @@ final class CalleeSession implements FrameHandler {
         node.services().closed(connection);
         forgetIfOver();
         inlets.onClosed(reason);
+        voting.leftBy(connection);
+        if (interruption.closed() && !node.status().isClosed()) {
+            orphans.callerDead(false);
+        }
         orphans.closed(reason);
         if (reason.kind() != CloseReason.Kind.LOCAL) { // this side sends all outcomes before it closes
             ErrorGuard.untilMemory(sentFailures::warn);

@@ -36,6 +36,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private final Owner owner;
     private final Callee callee;
     private final OutgoingCalls outgoing;
+    private final LinkBreak interruption;
     private final ChannelOutlets outlets = new ChannelOutlets();
 
     private volatile boolean draining;
@@ -49,6 +50,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private volatile boolean givenUp;
     private volatile boolean closing;
     private volatile boolean closed;
+    private volatile boolean lags;
     private volatile @Nullable ValueCodec agreedCodec;
 
     /// The owner of the connection.
@@ -67,6 +69,20 @@ final class CallerLink implements ChannelLink, FrameHandler {
         this.owner = owner;
         this.callee = new Callee(node, routing.destinations()::changed, connection.peer());
         this.outgoing = new OutgoingCalls(routing, this);
+        this.interruption = new LinkBreak(node, connection, true, routing.destinations()::changed);
+    }
+
+    LinkBreak interruption() {
+        return interruption;
+    }
+
+    /// Whether the network needs seconds for the calls that wait here.
+    boolean lags() {
+        return lags;
+    }
+
+    void lags(boolean now) {
+        lags = now;
     }
 
     OutgoingCalls outgoing() {
@@ -256,6 +272,16 @@ final class CallerLink implements ChannelLink, FrameHandler {
     }
 
     @Override
+    public void onInterrupted(CloseReason reason) {
+        interruption.interrupted(reason);
+    }
+
+    @Override
+    public void onResumed() {
+        interruption.resumed();
+    }
+
+    @Override
     public void onRenewalDue() {
         owner.renewalDue(this);
     }
@@ -268,6 +294,9 @@ final class CallerLink implements ChannelLink, FrameHandler {
     @Override
     public void onClosed(CloseReason reason) {
         closed = true;
+        if (interruption.closed()) {
+            givenUp = true;
+        }
         ErrorGuard.untilMemory(outgoing::onReadComplete); // the results of a read that broke off
         if (parted) {
             LOG.debug("node {} has closed a connection to {} on which nothing was left", node.id(), peerId());
@@ -296,7 +325,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     /// good order has sent all outcomes before that.
     Failure unanswered(SpawnedCall<?> call, CloseReason reason) {
         if (call.isQueuedThere()) {
-            return new Failure.NotStarted("node " + peerId() + " was lost while the call waited in its queue");
+            return lostInQueue();
         }
         if (settled && reason.kind() == CloseReason.Kind.REMOTE) {
             return new Failure.NotStarted("node " + peerId() + " left before the call arrived");
@@ -305,6 +334,10 @@ final class CallerLink implements ChannelLink, FrameHandler {
             return new Failure.Moved(peerId());
         }
         return new Failure.Lost(peerId());
+    }
+
+    Failure lostInQueue() {
+        return new Failure.NotStarted("node " + peerId() + " was lost while the call waited in its queue");
     }
 
     /// Whether a node of the first release has ended its drain. It cannot report that a call arrived too late.

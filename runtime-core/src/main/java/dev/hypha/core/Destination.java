@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A node that can receive calls, with the connection to it.
 final class Destination implements Candidate {
+    /// Puts a node behind a slow link after all others.
+    private static final long LAGGING_LOAD = 1 << 24;
+
     /// Null for this node.
     final @Nullable CallerLink link;
 
@@ -25,14 +28,18 @@ final class Destination implements Candidate {
     private final boolean stuck;
     private final int processors;
     private final Executions here;
+    private final @Nullable NodeInfo awaited;
 
+    /// @param awaited the node as it will be if its connection resumes; null unless it is absent
     Destination(
             NodeInfo info,
             @Nullable CallerLink link,
             boolean suspect,
             Abilities abilities,
             UnitOffers units,
-            Executions here) {
+            Executions here,
+            @Nullable NodeInfo awaited) {
+        this.awaited = awaited;
         this.units = units;
         this.info = info;
         this.link = link;
@@ -75,6 +82,16 @@ final class Destination implements Candidate {
         return processors;
     }
 
+    /// Whether a call could come here if the connection resumed.
+    boolean isAwaitedFor(Call<?> call) {
+        return awaited != null && Placer.admits(awaited, call.placement().rules());
+    }
+
+    /// Whether the network would hold a call up on its way here.
+    boolean isHardToReach() {
+        return link != null && (link.lags() || link.interruption().isInterrupted());
+    }
+
     /// Whether a call that waits elsewhere may come here.
     boolean welcomes(Call<?> call) {
         return isUsable()
@@ -109,6 +126,6 @@ final class Destination implements Candidate {
 
     @Override
     public long load() {
-        return link == null ? here.queue().load() : link.outgoing().outstanding();
+        return link == null ? here.queue().load() : link.outgoing().outstanding() + (link.lags() ? LAGGING_LOAD : 0);
     }
 }

@@ -8,7 +8,6 @@ import dev.hypha.core.internal.frames.ReplayWindow;
 import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.core.internal.scheduling.CallQueue;
 import dev.hypha.spi.internal.NodeLog;
-import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Hello;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -150,9 +149,9 @@ final class Executions {
     boolean replaceWaiting(CalleeSession current, long sequence) {
         Origin origin = Origin.of(current.connection().peer().hello());
         return sessions.stream()
-                .filter(each -> !each.equals(current)
-                        && Origin.of(each.connection().peer().hello()).equals(origin))
-                .anyMatch(each -> each.replaceWaiting(sequence));
+                .filter(each -> Origin.of(each.connection().peer().hello()).equals(origin))
+                .anyMatch(each ->
+                        each.replaceTakenBack(sequence) || (!each.equals(current) && each.replaceWaiting(sequence)));
     }
 
     /// Removes a closed session that has no calls any more.
@@ -260,11 +259,11 @@ final class Executions {
         return given;
     }
 
-    /// Cancels the calls that dead processes have spawned here, except detached ones.
-    void callersDead(Predicate<Hello> dead, CloseReason reason) {
+    /// Passes a verdict on some processes to their sessions.
+    void callersDead(Predicate<Hello> dead, Consumer<CalleeSession> verdict) {
         for (CalleeSession session : sessions) {
             if (dead.test(session.connection().peer().hello())) {
-                session.giveUp(reason);
+                verdict.accept(session);
             }
         }
     }

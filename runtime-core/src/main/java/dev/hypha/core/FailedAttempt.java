@@ -77,7 +77,7 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
         }
         blameNode();
         if (source instanceof CallerLink && CallerState.isQueued(state)) {
-            call.extras().search().wasAccepted();
+            call.extras().search().restartWait();
         }
         call.extras().search().cameBack(needsSuccessor());
         RetryDecision.Attempt attempt = progressOf(call);
@@ -131,7 +131,7 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
     /// Whether the call has come back because its node drains or was lost, and may go to another one.
     private boolean needsSuccessor() {
         return source instanceof CallerLink link
-                && !link.isUsable()
+                && (!link.isUsable() || link.interruption().isAbsent())
                 && (isCutOff() || failure instanceof Failure.NotStarted)
                 && call.call().placement().rules().node().isEmpty();
     }

@@ -5,6 +5,8 @@ import dev.hypha.core.internal.frames.GossipFrame;
 import dev.hypha.spi.WireReader;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
+import dev.hypha.transport.internal.ManagedConnection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -79,6 +81,16 @@ public final class Gossip {
         }
         known.getFirst().send(new GossipFrame(packet));
         return true;
+    }
+
+    /// Whether a node has recently sent or acknowledged many bytes. Packets may wait behind them.
+    ///
+    /// @param peer the node
+    /// @param time how recently
+    /// @return false also without a connection
+    public boolean hasMovedBulkWithin(NodeId peer, Duration time) {
+        return connections.getOrDefault(peer, List.of()).stream()
+                .anyMatch(each -> ManagedConnection.of(each).hasMovedBulkWithin(time));
     }
 
     /// Closes the connections to a node that sent an invalid packet. Calls over these connections end as with any

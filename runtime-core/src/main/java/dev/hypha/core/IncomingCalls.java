@@ -40,11 +40,14 @@ final class IncomingCalls {
     private final SpawnOptions plain;
     /// Calls whose CANCEL has arrived before them.
     private final Set<Long> earlyCancels = new HashSet<>();
-    /// The memory of calls whose chunks are still arriving.
-    private final Map<Long, CallMemory.Share> arriving = new HashMap<>();
+    /// The calls whose chunks are still arriving.
+    private final Map<Long, Arriving> arriving = new HashMap<>();
 
     private final CallNumbers numbers = new CallNumbers();
     private final ReadBatch batch;
+
+    /// @param sentNanos when the caller has written the call, at the latest
+    private record Arriving(CallMemory.Share share, long sentNanos) {}
 
     /// @param calls receives the calls that are accepted
     IncomingCalls(NodeBase node, CalleeSession session, CallersTable callers, IdRing<RemoteExecution> calls) {
@@ -65,7 +68,9 @@ final class IncomingCalls {
     boolean reserve(long id, long size) {
         CallMemory.@Nullable Share share = executions.memory().reserve(size);
         if (share != null) {
-            arriving.put(id, share);
+            arriving.put(
+                    id,
+                    new Arriving(share, System.nanoTime() - session.managed().delayNanos()));
         }
         return share != null;
     }
@@ -92,7 +97,18 @@ final class IncomingCalls {
     }
 
     private CallMemory.@Nullable Share takeShare(long id) {
-        return arriving.isEmpty() ? null : arriving.remove(id);
+        @Nullable Arriving large = arriving.isEmpty() ? null : arriving.remove(id);
+        return large == null ? null : large.share;
+    }
+
+    /// Deducts the time that a call has spent in a break, or between its first chunk and its last.
+    private SpawnOptions withTimeLeft(long id, SpawnOptions sent) {
+        if (sent.timeoutNanos() == 0) {
+            return sent;
+        }
+        @Nullable Arriving large = arriving.isEmpty() ? null : arriving.get(id);
+        long nanos = large == null ? session.managed().delayNanos() : System.nanoTime() - large.sentNanos;
+        return nanos <= 0 ? sent : sent.after(nanos);
     }
 
     void onSpawn(IncomingFrame frame) {
@@ -105,7 +121,8 @@ final class IncomingCalls {
         WireReader body = frame.body();
         long functionId = body.readLong();
         long sequence = body.readLong();
-        SpawnOptions options = frame.flags() == 0 ? plain : SpawnOptions.read(frame.flags(), body, callers);
+        SpawnOptions options =
+                frame.flags() == 0 ? plain : withTimeLeft(id, SpawnOptions.read(frame.flags(), body, callers));
         @Nullable String version = options.unit();
         if (version == null) {
             boolean unusedAccepted = accept(frame, node.classPath(), functionId, sequence, options);
@@ -293,7 +310,7 @@ final class IncomingCalls {
 
     void onClosed() {
         ErrorGuard.untilMemory(batch::start); // calls of a read that broke off hold slots
-        arriving.values().forEach(CallMemory.Share::release);
+        arriving.values().forEach(each -> each.share.release());
         arriving.clear();
     }
 }

@@ -27,6 +27,7 @@ import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.Endpoint;
+import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.Hello;
 import dev.hypha.transport.Transport;
 import java.time.Duration;
@@ -137,6 +138,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.executions().tellNews();
         parts.executions().processors().tick();
         parts.routing().balancing().tick();
+        parts.routing().detours().tick();
         parts.unsent().tick();
 
         parts.routing().undecided().look();
@@ -148,7 +150,18 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @param endpoint the endpoint; it may leave the choice of a port to the system
     /// @return the actual endpoint
     public synchronized Endpoint listen(Endpoint endpoint) {
-        Transport.Listener listener = spec.transport().listen(endpoint, base.hello(), base.values(), this::accept);
+        Transport.Listener listener = spec.transport()
+                .listen(endpoint, base.hello(), base.values(), new FrameHandler.Factory() {
+                    @Override
+                    public FrameHandler create(Connection connection) {
+                        return accept(connection);
+                    }
+
+                    @Override
+                    public Duration reconnectGrace() {
+                        return base.reconnectGrace();
+                    }
+                });
         listeners.add(listener);
         return listener.endpoint();
     }

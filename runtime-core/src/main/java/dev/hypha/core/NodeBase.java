@@ -45,6 +45,7 @@ final class NodeBase {
     private final NodeStatus status = new NodeStatus();
     private volatile TaskCheckpointSink checkpointSink = TaskCheckpointSink.NONE;
     private volatile List<String> logContextKeys = List.of();
+    private volatile Duration reconnectGrace = Duration.ZERO;
 
     /// @param runtime the node as tasks see it
     /// @param bridge the node as libraries see it
@@ -188,6 +189,14 @@ final class NodeBase {
     }
 
     // ---- used by both
+
+    Duration reconnectGrace() {
+        return reconnectGrace;
+    }
+
+    void reconnectGrace(Duration grace) {
+        reconnectGrace = grace;
+    }
 
     Transport transport() {
         return spec.transport();

@@ -237,26 +237,26 @@ public final class NodeServices {
 
     void opened(Connection connection) {
         if ((connection.peer().features() & Features.MESSAGES) != 0) {
-            MessagePipe pipe = new MessagePipe(connection);
-            NodeId peer = connection.peer().hello().node();
-            pipes.put(connection, pipe);
-            pipesByPeer.merge(
-                    peer,
-                    List.of(pipe),
-                    (some, one) -> Stream.concat(some.stream(), one.stream()).toList());
-            started.forEach(each -> each.connectionsChanged(peer));
+            pipes.put(connection, new MessagePipe(connection));
+            setReachable(connection, true);
         }
     }
 
     void closed(Connection connection) {
-        @Nullable MessagePipe pipe = pipes.remove(connection);
+        setReachable(connection, false);
+        pipes.remove(connection);
+    }
+
+    /// Sets whether services may use a connection. They keep their own times, and do not wait for a grace.
+    void setReachable(Connection connection, boolean isReachable) {
+        @Nullable MessagePipe pipe = pipes.get(connection);
         if (pipe != null) {
             NodeId peer = connection.peer().hello().node();
             pipesByPeer.merge(
                     peer,
-                    List.of(),
-                    (some, _) ->
-                            some.stream().filter(each -> !each.equals(pipe)).toList());
+                    isReachable ? List.of(pipe) : List.of(),
+                    (some, added) -> Stream.concat(some.stream().filter(each -> !each.equals(pipe)), added.stream())
+                            .toList());
             pipesByPeer.remove(peer, List.<MessagePipe>of());
             started.forEach(each -> each.connectionsChanged(peer));
         }

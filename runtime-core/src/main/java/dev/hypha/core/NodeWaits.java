@@ -1,8 +1,10 @@
 package dev.hypha.core;
 
+import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.caller.WaitReason;
+import dev.hypha.core.internal.support.FunctionNames;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -11,6 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 final class NodeWaits {
     private static final long SUCCESSOR_PAUSE_NANOS = 50_000_000;
     private static final long CAPACITY_PAUSE_NANOS = 50_000_000;
+    private static final long RESUMPTION_LOOK_NANOS = 10_000_000_000L;
     private static final int CAPACITY_DOUBLINGS_MAX = 5;
 
     /// About one minute.
@@ -61,7 +64,17 @@ final class NodeWaits {
         return Optional.of(new WaitReason.Successor(SUCCESSOR_PAUSE_NANOS));
     }
 
+    /// Libraries find other nodes themselves.
+    private boolean awaitsResumption(Call<?> call) {
+        return !FunctionNames.isInternal(call.function().name())
+                && destinations.all().stream().anyMatch(each -> each.isAwaitedFor(call));
+    }
+
     private long nanosLeft(SpawnedCall<?> call) {
+        if (awaitsResumption(call.call())) {
+            call.extras().search().restartWait();
+            return RESUMPTION_LOOK_NANOS;
+        }
         Duration drain = destinations.drainAhead(call.call());
         return call.extras().search().startOrContinueWait(node.options().placementTimeout(), drain);
     }

@@ -6,6 +6,7 @@ import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.CallerState.Event;
 import dev.hypha.core.internal.caller.EncodedArguments;
 import dev.hypha.core.internal.caller.HeldBack;
+import dev.hypha.core.internal.caller.LateSizes;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.frames.CallKinds;
 import dev.hypha.core.internal.frames.CallRanges;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The calls of one [CallerLink]: writes them, and turns the callee's frames into their events. [IncomingCalls] is the
@@ -52,6 +54,7 @@ final class OutgoingCalls {
     private final CallerLink link;
     private final Connection connection;
     private final HeldBack heldBack;
+    final LateSizes lateSizes = new LateSizes();
 
     /// The calls whose nested calls outlast their outcomes, by id.
     private final Map<Long, SpawnedCall<?>> nested = new ConcurrentHashMap<>();
@@ -140,7 +143,11 @@ final class OutgoingCalls {
         }
     }
 
-    /// Places such a call again, unless it has left meanwhile.
+    long roomBytes() {
+        return heldBack.roomBytes();
+    }
+
+    /// Places a held call again, unless it has left meanwhile.
     boolean takeBackHeld(SpawnedCall<?> call) {
         boolean wasHeld = heldBack.remove(kindOf(call), call);
         if (wasHeld) {
@@ -199,7 +206,10 @@ final class OutgoingCalls {
         if (arguments != null) {
             arguments.appendTo(out);
         } else {
+            int before = out.buffer().position();
             SpawnArguments.write(spawned, out, SpawnArguments.agreed(spawned, link));
+            int after = out.buffer().position(); // lower if the frame has moved to a new buffer
+            lateSizes.written(call.function().id(), after < before ? after : after - before);
         }
     }
 
@@ -369,6 +379,27 @@ final class OutgoingCalls {
         connection.consumed(bytes);
     }
 
+    /// Ends some attempts as if the connection were lost, while it is only interrupted. If it resumes, the callee stops
+    /// them, and what it reports of them is ignored.
+    void leaveBehind(Predicate<SpawnedCall<?>> which) {
+        for (SpawnedCall<?> call : calls.all()) {
+            long id = call.idIn(calls);
+            if (call.isUnder(calls, id) && which.test(call)) {
+                boolean waits = call.isQueuedThere();
+                boolean mayBeAdopted = call.isDetached() && !call.isIdempotent();
+                cancel(id, waits ? ControlFlags.CANCEL_TAKES_BACK : 0);
+                remove(id, call);
+                call.attemptFailed(waits && !mayBeAdopted ? link.lostInQueue() : new Failure.Lost(link.peerId()), link);
+            }
+        }
+        endNested();
+    }
+
+    private void endNested() {
+        nested.values().forEach(SpawnedCall::nestedEnded);
+        nested.clear();
+    }
+
     /// Ends the attempts of all calls. No thread writes or reads any more, so none changes from queued to started.
     void onClosed(CloseReason reason) {
         for (SpawnedCall<?> call : calls.all()) {
@@ -377,7 +408,6 @@ final class OutgoingCalls {
             }
         }
         heldBack.close().forEach(each -> each.dropped(reason));
-        nested.values().forEach(SpawnedCall::nestedEnded);
-        nested.clear();
+        endNested();
     }
 }

@@ -15,6 +15,7 @@ import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.Hello;
 import dev.hypha.transport.TransportException;
+import dev.hypha.transport.internal.Causes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,9 @@ final class Peer implements AutoCloseable {
                 refused = e.isFinal();
                 turnedAway = e.isRefusal() && e.code() != TransportException.Code.WRONG_CLUSTER;
                 reachedNanos = null;
+                if (Causes.isRefusedByHost(e.getCause())) {
+                    metNode().ifPresent(routing.undecided()::portRefuses);
+                }
                 failed(e);
             } catch (InterruptedException e) {
                 return;
@@ -182,12 +186,18 @@ final class Peer implements AutoCloseable {
         }
 
         @Override
+        public Duration reconnectGrace() {
+            return node.reconnectGrace();
+        }
+
+        @Override
         public FrameHandler create(Connection opened) {
             refused = false;
             turnedAway = false;
             reachedNanos = null;
             CallerLink opening = new CallerLink(node, routing, opened, this);
             own = opening;
+            routing.witnesses().opened(opening, node.hello().runsCalls());
             node.agreements().offer(opened);
             lastHello = opened.peer().hello();
             lastFacts = opening.callee().facts();

@@ -35,6 +35,13 @@ public final class Peers {
         this.routing = Routing.of(node, this::current, this::linkList);
     }
 
+    /// Sets how long connections wait for a new socket after a break. Called before the node listens or connects.
+    ///
+    /// @param grace zero, the default, if they end with their sockets
+    public void reconnectGrace(Duration grace) {
+        node.reconnectGrace(grace);
+    }
+
     /// Connects to a node, and connects again whenever the connection is lost, until the node is removed. Adding
     /// it again completes an attempt for which there was no memory.
     ///
@@ -185,7 +192,8 @@ public final class Peers {
                 false,
                 node.functions().abilities(),
                 node.units().offers(),
-                executions));
+                executions,
+                null));
         all.sort(Comparator.comparing((Destination each) -> each.info().id()));
         return all;
     }
@@ -194,11 +202,19 @@ public final class Peers {
         // read once: a destination without a link would be taken for this node
         @Nullable CallerLink link = peer.link();
         @Nullable Verdict verdict = verdict(link);
-        if (verdict != null && verdict.dead) {
-            link = null; // it has connected again, but membership has not reported it as alive
+        @Nullable NodeInfo awaited = link != null && link.interruption().isAbsent() ? peer.info(link) : null;
+        if (awaited != null || (verdict != null && verdict.dead)) {
+            link = null; // even if it has connected again, until membership reports it as alive
         }
         UnitOffers units = link == null ? UnitOffers.UNKNOWN : link.callee().units();
-        return new Destination(peer.info(link), link, verdict != null, peer.abilities(link), units, executions);
+        return new Destination(
+                peer.info(link),
+                link,
+                verdict != null,
+                peer.abilities(awaited == null ? link : peer.link()),
+                units,
+                executions,
+                awaited);
     }
 
     Routing routing() {
@@ -221,18 +237,34 @@ public final class Peers {
     /// its calls end as with a lost connection: they are `NotStarted` or `Lost`, and may run on another node. No
     /// calls are sent to the node until [#alive] is called, or a new incarnation of it connects.
     ///
+    /// A connection with a [grace][#reconnectGrace] waits for the node instead, with the calls that would be lost.
+    ///
     /// @param id the node
     /// @param reason why it counts as dead, for messages
     public void dead(NodeId id, String reason) {
-        CloseReason why = new CloseReason(CloseReason.Kind.DECLARED_DEAD, id + " was declared dead: " + reason);
+        CloseReason why = declaredDead(id, reason);
         links().filter(link -> link.peerId().equals(id)).forEach(link -> {
             verdicts.put(id, new Verdict(true, link.incarnation())); // the last link is the one in use
-            link.giveUp(why);
+            link.interruption().declaredDead(() -> link.giveUp(why));
         });
         routing.health().forget(id);
         routing.undecided().declaredDead(id);
-        executions.callersDead(hello -> hello.node().equals(id), why);
+        executions.callersDead(hello -> hello.node().equals(id), session -> session.declaredDead(why));
         changed();
+    }
+
+    /// Reports that the process of a node has ended. Its connections close, and wait for no grace.
+    ///
+    /// @param id the node
+    /// @param reason who says so, for messages
+    public void gone(NodeId id, String reason) {
+        CloseReason why = declaredDead(id, reason);
+        links().filter(link -> link.peerId().equals(id)).forEach(link -> link.giveUp(why));
+        executions.callersDead(hello -> hello.node().equals(id), session -> session.giveUp(why));
+    }
+
+    private static CloseReason declaredDead(NodeId id, String reason) {
+        return new CloseReason(CloseReason.Kind.DECLARED_DEAD, id + " was declared dead: " + reason);
     }
 
     /// Reports that a logical node of this JVM has ended for good, so that no detached call has to wait for proof.
@@ -253,7 +285,7 @@ public final class Peers {
         CloseReason why = new CloseReason(CloseReason.Kind.DECLARED_DEAD, id + " was started again");
         links().filter(link -> link.leadsTo(id, formerStartedAtMillis)).forEach(link -> link.giveUp(why));
         routing.health().forget(id);
-        executions.callersDead(hello -> hello.isProcess(id, formerStartedAtMillis), why);
+        executions.callersDead(hello -> hello.isProcess(id, formerStartedAtMillis), session -> session.giveUp(why));
         alive(id);
         changed();
     }

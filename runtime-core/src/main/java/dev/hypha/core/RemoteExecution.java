@@ -267,6 +267,10 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
         session.owner().admission().giveBack(this, takenBack());
     }
 
+    boolean isTakenBack() {
+        return takenBack;
+    }
+
     private Failure takenBack() {
         return new Failure.NotStarted("it waited at " + node() + ", and another node has room");
     }

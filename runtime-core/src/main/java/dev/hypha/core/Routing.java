@@ -10,6 +10,7 @@ record Routing(
         NodeHealth health,
         SuspectCalls suspects,
         Balancing balancing,
+        Detours detours,
         Witnesses witnesses,
         UndecidedCalls undecided) {
 
@@ -20,11 +21,13 @@ record Routing(
         SuspectCalls suspects = new SuspectCalls();
         Destinations destinations = new Destinations(node, health, suspects, candidates);
         Witnesses witnesses = new Witnesses(destinations);
+        Balancing balancing = new Balancing(node, destinations, health, links);
         return new Routing(
                 destinations,
                 health,
                 suspects,
-                new Balancing(node, destinations, health, links),
+                balancing,
+                new Detours(destinations, balancing, links),
                 witnesses,
                 new UndecidedCalls(node, destinations, witnesses));
     }

@@ -28,7 +28,7 @@ import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.FrameWriter;
-import dev.hypha.transport.OutgoingFrame;
+import dev.hypha.transport.internal.ManagedConnection;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// One object is the handle, the frame that is sent, and the entry in the link's table, so that a call allocates
 /// little else. A separate object for the outcome makes empty local calls about 4 % slower.
-sealed class SpawnedCall<R> extends ChildCall<R> implements OutgoingFrame, IdRing.Entry, SpreadCounts.Holder
+sealed class SpawnedCall<R> extends ChildCall<R> implements ManagedConnection.Movable, IdRing.Entry, SpreadCounts.Holder
         permits HostedCall {
     static final Failure CANCELLED = new Failure.Cancelled(false, false);
 
@@ -354,6 +354,13 @@ sealed class SpawnedCall<R> extends ChildCall<R> implements OutgoingFrame, IdRin
     public int queuedBytes() {
         @Nullable EncodedArguments arguments = encoded;
         return arguments == null ? 0 : arguments.size();
+    }
+
+    @Override
+    public int expectedBytes() {
+        return encoded == null && target() instanceof CallerLink link
+                ? link.outgoing().lateSizes.expected(call().function().id())
+                : queuedBytes();
     }
 
     @Override

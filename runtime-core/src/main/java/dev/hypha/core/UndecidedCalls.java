@@ -47,6 +47,8 @@ final class UndecidedCalls {
         final boolean reset;
 
         boolean dead;
+        /// Whether nothing listened at its address soon after such an end.
+        volatile boolean hasEnded;
 
         // The request to the witnesses.
         long nextRequestNanos = sinceNanos;
@@ -93,6 +95,14 @@ final class UndecidedCalls {
         brokenLinks.forEach((link, each) -> each.dead |= link.peerId().equals(callee));
     }
 
+    synchronized void portRefuses(NodeId callee) {
+        brokenLinks.forEach((link, each) -> {
+            if (link.peerId().equals(callee) && each.reset && System.nanoTime() - each.sinceNanos < RESTART_NANOS) {
+                each.hasEnded = true;
+            }
+        });
+    }
+
     synchronized void killed(NodeId callee) {
         killedNodes.add(callee);
     }
@@ -123,8 +133,7 @@ final class UndecidedCalls {
                 || (restarted && state.reset && age < RESTART_NANOS)
                 || ((restarted || state.dead || link.isGivenUp()) && isAllowed(link, state))) {
             link.retire(); // a new process of that name has not refused them
-            return call -> call.attemptFailed(
-                    new Failure.NotStarted("node " + callee + " was lost while the call waited in its queue"), link);
+            return call -> call.attemptFailed(link.lostInQueue(), link);
         }
         return null;
     }
@@ -136,7 +145,7 @@ final class UndecidedCalls {
             state.asks = true;
             state.nextRequestNanos = now + REQUEST_PAUSE_NANOS;
             Thread.startVirtualThread(() -> {
-                state.allowed = witnesses.allowPlacingAgain(link, node.hello().runsCalls());
+                state.allowed = witnesses.allowPlacingAgain(link, node.hello().runsCalls(), state.hasEnded);
                 state.asks = false;
             });
         }

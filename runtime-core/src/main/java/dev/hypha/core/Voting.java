@@ -11,4 +11,10 @@ interface Voting {
 
     /// Asks whether this node may run the calls of a caller that was declared dead. Blocks.
     boolean allowAdopting(Hello caller);
+
+    /// Records that a node has dialled this one, and has repeated its requests for votes.
+    void dialledBy(Connection connection);
+
+    /// Records the end of such a connection.
+    void leftBy(Connection connection);
 }

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.callee.Votes;
 import dev.hypha.core.internal.frames.ControlFlags;
@@ -9,9 +10,12 @@ import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.Hello;
 import dev.hypha.transport.IncomingFrame;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -20,17 +24,56 @@ import java.util.concurrent.ConcurrentHashMap;
 /// From one side, a dead process and a network partition look the same. So the callee needs the [Votes] of all other
 /// workers, and the caller needs one: both cannot get what they need. A worker of an older release does not vote. It
 /// counts if it is not suspect, and its connection has lasted throughout.
+///
+/// A side asks only the workers that it has dialled. So the vote of a *stranger*, which the other side has not dialled,
+/// excludes nothing. And a side that has asked repeats its request first on each new connection.
 final class Witnesses implements Voting {
 
     private final Destinations destinations;
     private final Map<NodeId, Long> lostNanos = new ConcurrentHashMap<>();
     private final Votes own = new Votes();
-    private final Map<Request, CompletableFuture<Boolean>> unanswered = new ConcurrentHashMap<>();
+    private final Map<Request, CompletableFuture<Answer>> unanswered = new ConcurrentHashMap<>();
 
-    private record Request(CallerLink witness, long other, int flags) {}
+    /// The open connections to workers, which the destinations show only a moment later.
+    @GuardedBy("this")
+    private final Set<CallerLink> links = new LinkedHashSet<>();
+
+    /// When this node has last asked for each.
+    @GuardedBy("this")
+    private final Map<Claim, Long> claimedNanos = new LinkedHashMap<>();
+
+    private enum Answer {
+        REFUSED,
+        GRANTED,
+        GRANTED_BY_STRANGER
+    }
+
+    /// @param other the incarnation of the lost node
+    private record Claim(long other, int flags) {
+        void sendTo(CallerLink witness) {
+            witness.connection().send(new ControlFrame(FrameType.VOTE, flags, other));
+        }
+    }
+
+    private record Request(CallerLink witness, Claim claim) {}
 
     Witnesses(Destinations destinations) {
         this.destinations = destinations;
+    }
+
+    /// Records a new connection, and makes this node known there if it is a worker.
+    void opened(CallerLink link, boolean runsCalls) {
+        List<Claim> claims;
+        synchronized (this) {
+            links.add(link);
+            long now = System.nanoTime();
+            claimedNanos.values().removeIf(at -> now - at > Votes.KEPT_NANOS);
+            claims = List.copyOf(claimedNanos.keySet());
+        }
+        if (runsCalls && link.knows(Features.STRANGERS)) {
+            claims.stream().filter(each -> each.other != link.incarnation()).forEach(each -> each.sendTo(link));
+            link.connection().send(new ControlFrame(FrameType.VOTE, ControlFlags.VOTE_OF_STRANGER, 0));
+        }
     }
 
     /// Records that the connection to a worker has broken.
@@ -47,29 +90,56 @@ final class Witnesses implements Voting {
     @Override
     public boolean allowAdopting(Hello caller) {
         List<Destination> others = connectedApartFrom(caller.node());
-        return noneLostApartFrom(caller.node())
-                && others.stream().noneMatch(Destination::isSuspect)
-                && !(others.isEmpty() && caller.runsCalls()) // of two workers alone, the caller takes the calls
-                && voters(others).stream()
-                        .allMatch(each -> ask(each, caller.incarnation(), ControlFlags.VOTE_AS_CALLEE));
+        if (!noneLostApartFrom(caller.node())
+                || others.stream().anyMatch(Destination::isSuspect)
+                || (others.isEmpty() && caller.runsCalls())) { // of two workers alone, the caller takes the calls
+            return false;
+        }
+        List<Answer> answers = askAll(new Claim(caller.incarnation(), ControlFlags.VOTE_AS_CALLEE), caller.node());
+        return !answers.contains(Answer.REFUSED)
+                && (!caller.runsCalls()
+                        || answers.contains(Answer.GRANTED)
+                        || voters(others).size() < others.size());
     }
 
     /// Asks whether this node, as the caller, may place the calls again that waited at a dead callee. Blocks.
     ///
     /// @param runsCalls whether this node is a worker
-    boolean allowPlacingAgain(CallerLink broken, boolean runsCalls) {
+    /// @param hasEnded whether the callee's process has evidently ended, so that strangers count too
+    boolean allowPlacingAgain(CallerLink broken, boolean runsCalls, boolean hasEnded) {
+        Claim claim = new Claim(broken.incarnation(), 0);
         List<Destination> others = connectedApartFrom(broken.peerId());
-        if (others.isEmpty()) {
-            return runsCalls && noneLostApartFrom(broken.peerId());
-        }
         List<Destination> steady = others.stream()
                 .filter(each ->
                         !each.isSuspect() && !lostNanos.containsKey(each.info().id()))
                 .toList();
         List<CallerLink> voters = voters(steady);
-        return voters.isEmpty()
-                ? !steady.isEmpty()
-                : voters.stream().anyMatch(each -> ask(each, broken.incarnation(), 0));
+        if (voters.isEmpty() && !others.isEmpty()) {
+            return !steady.isEmpty();
+        }
+        return voters.stream()
+                        .map(each -> ask(each, claim))
+                        .anyMatch(answer ->
+                                answer == Answer.GRANTED || (hasEnded && answer == Answer.GRANTED_BY_STRANGER))
+                // Against a worker, the callee needs one that this node has dialled.
+                || (runsCalls
+                        && noneLostApartFrom(broken.peerId())
+                        && !askAll(claim, broken.peerId()).contains(Answer.REFUSED));
+    }
+
+    /// Asks the workers that this node has dialled, and lets it ask those that it dials later.
+    private List<Answer> askAll(Claim claim, NodeId other) {
+        List<CallerLink> dialled;
+        synchronized (this) {
+            claimedNanos.put(claim, System.nanoTime());
+            dialled = List.copyOf(links);
+        }
+        return dialled.stream()
+                .filter(each -> each.knows(Features.VOTES)
+                        && !each.isRetired()
+                        && !each.peerId().equals(other))
+                .map(each -> ask(each, claim))
+                .toList();
     }
 
     private static List<CallerLink> voters(List<Destination> connected) {
@@ -80,45 +150,74 @@ final class Witnesses implements Voting {
     }
 
     /// Waits for the vote of a witness, or for the end of its connection.
-    private boolean ask(CallerLink witness, long other, int flags) {
-        Request request = new Request(witness, other, flags);
-        CompletableFuture<Boolean> vote = unanswered.computeIfAbsent(request, _ -> new CompletableFuture<>());
-        witness.connection().send(new ControlFrame(FrameType.VOTE, flags, other));
+    private Answer ask(CallerLink witness, Claim claim) {
+        Request request = new Request(witness, claim);
+        CompletableFuture<Answer> vote = unanswered.computeIfAbsent(request, _ -> new CompletableFuture<>());
+        claim.sendTo(witness);
         if (witness.isClosed()) {
-            complete(request, false);
+            complete(request, Answer.REFUSED);
         }
         return vote.join();
     }
 
     void onAnswer(CallerLink witness, IncomingFrame frame) {
         complete(
-                new Request(witness, frame.id(), frame.flags() & ControlFlags.VOTE_AS_CALLEE),
-                (frame.flags() & ControlFlags.VOTE_GRANTED) != 0);
+                new Request(witness, new Claim(frame.id(), frame.flags() & ControlFlags.VOTE_AS_CALLEE)),
+                (frame.flags() & ControlFlags.VOTE_GRANTED) == 0
+                        ? Answer.REFUSED
+                        : (frame.flags() & ControlFlags.VOTE_OF_STRANGER) == 0
+                                ? Answer.GRANTED
+                                : Answer.GRANTED_BY_STRANGER);
     }
 
     void onClosed(CallerLink witness) {
+        synchronized (this) {
+            links.remove(witness);
+        }
         unanswered.keySet().stream()
                 .filter(each -> each.witness.equals(witness))
                 .toList()
-                .forEach(each -> complete(each, false));
+                .forEach(each -> complete(each, Answer.REFUSED));
     }
 
-    private void complete(Request request, boolean granted) {
-        CompletableFuture<Boolean> vote = unanswered.remove(request);
+    private void complete(Request request, Answer answer) {
+        CompletableFuture<Answer> vote = unanswered.remove(request);
         if (vote != null) {
-            vote.complete(granted);
+            vote.complete(answer);
         }
     }
 
     @Override
     public void onRequest(Connection asking, IncomingFrame frame) {
+        if ((frame.flags() & ControlFlags.VOTE_OF_STRANGER) != 0) {
+            dialledBy(asking);
+            return;
+        }
         int side = frame.flags() & ControlFlags.VOTE_AS_CALLEE;
+        // Before the vote, because the other side claims it before it becomes known.
+        int stranger = own.knows(frame.id(), System.nanoTime()) ? 0 : ControlFlags.VOTE_OF_STRANGER;
         boolean granted = own.grant(asking.peer().hello().incarnation(), frame.id(), side != 0, System.nanoTime());
-        asking.send(new ControlFrame(FrameType.VOTE, side | (granted ? ControlFlags.VOTE_GRANTED : 0), frame.id()));
+        asking.send(new ControlFrame(
+                FrameType.VOTE, side | stranger | (granted ? ControlFlags.VOTE_GRANTED : 0), frame.id()));
     }
 
-    private boolean noneLostApartFrom(NodeId node) {
-        return lostNanos.keySet().stream().allMatch(node::equals);
+    @Override
+    public void dialledBy(Connection connection) {
+        if (connection.peer().hello().runsCalls()) {
+            own.met(connection, connection.peer().hello().incarnation());
+        }
+    }
+
+    @Override
+    public void leftBy(Connection connection) {
+        own.parted(connection, System.nanoTime());
+    }
+
+    private synchronized boolean noneLostApartFrom(NodeId node) {
+        return lostNanos.keySet().stream().allMatch(node::equals)
+                && links.stream()
+                        .noneMatch(each ->
+                                each.interruption().isAbsent() && !each.peerId().equals(node));
     }
 
     private List<Destination> connectedApartFrom(NodeId node) {

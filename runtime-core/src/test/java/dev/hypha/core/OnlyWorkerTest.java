@@ -45,7 +45,7 @@ class OnlyWorkerTest extends ChannelProtocolFixture {
     void anEarlierWaitForNodesDoesNotCount() throws InterruptedException {
         SpawnedCall<String> call = spawn();
         queue(call);
-        call.extras().search().wasAccepted();
+        call.extras().search().restartWait();
         call.extras().search().startOrContinueWait(Duration.ofNanos(1), Duration.ZERO);
         network.cut();
         assertRuns(call);

@@ -66,6 +66,12 @@ public final class Features {
     /// QUEUED, STARTED and PROCEED may name a range of calls.
     public static final long CALL_RANGES = 1 << 20;
 
+    /// Both sides send ACK, and the handshake says whether the connection resumes after a break.
+    public static final long RESUMPTION = 1 << 21;
+
+    /// A worker that dials repeats its requests for votes, and then says that it is no stranger.
+    public static final long STRANGERS = 1 << 22;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -87,6 +93,8 @@ public final class Features {
             | NESTED_AND_BACKLOG
             | FIXED_FORMS
             | EDGE_EXCHANGE
+            | RESUMPTION
+            | STRANGERS
             | GRAPH_FINGERPRINTS;
 
     private Features() {}

@@ -1,5 +1,7 @@
 package dev.hypha.transport;
 
+import java.time.Duration;
+
 /// Receives the frames of one connection. All methods are called by its event loop, one at a time, and must not
 /// block.
 public interface FrameHandler {
@@ -36,6 +38,15 @@ public interface FrameHandler {
     /// and channels on it have ended. Called at most once, on the side that dialled.
     default void onRenewalDue() {}
 
+    /// Called when a connection with a [grace][Factory#reconnectGrace] has lost its socket. Frames wait until
+    /// [#onResumed] or [#onClosed] follows.
+    ///
+    /// @param reason what has happened to the socket
+    default void onInterrupted(CloseReason reason) {}
+
+    /// Called when the connection goes on over a new socket. No frame is lost or repeated.
+    default void onResumed() {}
+
     /// Called once, as the last method, when the connection is closed. Before that, [OutgoingFrame#dropped] was
     /// called for every frame that was not written.
     ///
@@ -53,5 +64,12 @@ public interface FrameHandler {
         /// Called when the dialled endpoint has accepted the network connection, before the handshake. Called
         /// by the thread that dials, and not by every transport.
         default void reached() {}
+
+        /// How long a connection may wait for a new socket. The smaller value of both sides holds.
+        ///
+        /// @return zero if it ends with its socket
+        default Duration reconnectGrace() {
+            return Duration.ZERO;
+        }
     }
 }

@@ -21,6 +21,8 @@ public final class FrameType {
     /// The accepting side asks for another connection to replace this one. This one continues until the calls and
     /// channels on it have ended.
     public static final byte RENEW = 9;
+    /// Its id is the number of bytes that the sender has received on this connection.
+    public static final byte ACK = 10;
 
     /// Requests the run of a function.
     public static final byte SPAWN = 16;

@@ -7,6 +7,7 @@ import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import dev.hypha.testkit.internal.Await;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,9 @@ final class TestPeer implements FrameHandler.Factory {
     final CompletableFuture<Connection> connection = new CompletableFuture<>();
     final CompletableFuture<CloseReason> closed = new CompletableFuture<>();
     final CompletableFuture<Void> renewalDue = new CompletableFuture<>();
+    final AtomicInteger interruptions = new AtomicInteger();
+    final AtomicInteger resumptions = new AtomicInteger();
+    volatile Duration grace = Duration.ZERO;
     volatile boolean consuming = true;
     volatile boolean remembering = true;
     volatile BiConsumer<Connection, IncomingFrame> reaction = (_, _) -> {};
@@ -75,6 +79,11 @@ final class TestPeer implements FrameHandler.Factory {
     record Received(byte type, int flags, long id, byte[] body) {}
 
     @Override
+    public Duration reconnectGrace() {
+        return grace;
+    }
+
+    @Override
     public FrameHandler create(Connection made) {
         connection.complete(made);
         return new FrameHandler() {
@@ -98,6 +107,16 @@ final class TestPeer implements FrameHandler.Factory {
             @Override
             public void onReadComplete() {
                 readsCompleted.incrementAndGet();
+            }
+
+            @Override
+            public void onInterrupted(CloseReason reason) {
+                interruptions.incrementAndGet();
+            }
+
+            @Override
+            public void onResumed() {
+                resumptions.incrementAndGet();
             }
 
             @Override

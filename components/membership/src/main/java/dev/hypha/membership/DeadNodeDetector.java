@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The current suspicions, and when they end.
@@ -30,6 +31,7 @@ final class DeadNodeDetector {
     private final MemberTable table;
     private final GossipQueue gossipQueue;
     private final PacketSender sender;
+    private Predicate<NodeId> showsLife = _ -> false;
     private final PriorityQueue<Due> queue = new PriorityQueue<>(Comparator.comparingLong(Due::atMillis));
 
     DeadNodeDetector(MembershipOptions options, MemberTable table, GossipQueue gossipQueue, PacketSender sender) {
@@ -37,6 +39,10 @@ final class DeadNodeDetector {
         this.table = table;
         this.gossipQueue = gossipQueue;
         this.sender = sender;
+    }
+
+    void spare(Predicate<NodeId> which) {
+        showsLife = which;
     }
 
     /// Handles the claim that a present node is suspect or dead.
@@ -94,7 +100,10 @@ final class DeadNodeDetector {
             Suspicion suspicion = due.suspicion();
             // A suspicion that is not due yet has another entry, made after this one.
             if (due.row().suspicion() == suspicion && nextStepMillis(suspicion) <= nowMillis) {
-                if (suspicion.calls() == CALLS) {
+                if (suspicion.calls() == CALLS && showsLife.test(due.row().id())) {
+                    suspicion.extend(options.suspicionMinMillis() / 2);
+                    schedule(due.row(), suspicion);
+                } else if (suspicion.calls() == CALLS) {
                     declareDead(due.row(), nowMillis);
                 } else {
                     called.add(due.row());

@@ -6,6 +6,7 @@ import dev.hypha.spi.WireException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +108,13 @@ public final class Membership {
         if (row != null && row != table.self() && row.status().isPresent()) {
             detector.declareDead(row, nowMillis);
         }
+    }
+
+    /// Puts off the verdict on suspects that show in another way that they live.
+    ///
+    /// @param showsLife asked within [#on], whenever the time of a suspect is over
+    public void spare(Predicate<NodeId> showsLife) {
+        detector.spare(showsLife);
     }
 
     /// Handles an event.

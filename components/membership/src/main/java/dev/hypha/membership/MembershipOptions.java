@@ -85,6 +85,26 @@ public record MembershipOptions(
                 packetBytesMax);
     }
 
+    /// These options with another time for which a node may be silent.
+    ///
+    /// @param replacement the shortest time from suspicion to death
+    /// @return the new options
+    public MembershipOptions withSuspicionMinMillis(long replacement) {
+        return new MembershipOptions(
+                probeIntervalMillis,
+                probeTimeoutMillis,
+                indirectProbes,
+                gossipIntervalMillis,
+                gossipFanout,
+                replacement,
+                suspicionMaxFactor,
+                confirmations,
+                syncIntervalMillis,
+                joinJitterMillis,
+                endedKeptMillis,
+                packetBytesMax);
+    }
+
     private static void positive(String name, long value) {
         if (value < 1) {
             throw new IllegalArgumentException(name + " must be at least 1, was " + value);

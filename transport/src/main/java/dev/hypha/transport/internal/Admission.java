@@ -9,6 +9,11 @@ import java.util.Map;
 /// Decides which peers may connect, and remembers the connected ones, to detect two nodes with the same name.
 final class Admission {
     private final Map<NodeId, Guest> guests = new HashMap<>();
+    private final ResumableConnections resumable = new ResumableConnections();
+
+    ResumableConnections resumable() {
+        return resumable;
+    }
 
     /// Checks a peer that has dialled this node.
     ///
@@ -18,6 +23,7 @@ final class Admission {
         int version = Math.min(offer.versionMax(), Handshake.VERSION_MAX);
         check(offer, self, version);
         Hello peer = offer.hello();
+        resumable.met(peer);
         Guest guest = guests.get(peer.node());
         if (guest != null && guest.incarnation != peer.incarnation()) {
             throw new ProtocolException(
@@ -36,6 +42,7 @@ final class Admission {
     /// @throws ProtocolException with the code of the refusal
     int agree(Handshake.Offer offer, Hello self) {
         check(offer, self, offer.versionMax());
+        resumable.met(offer.hello());
         return offer.versionMax();
     }
 

@@ -58,6 +58,20 @@ final class Backlog {
         }
     }
 
+    /// The frame for which a result of [#added] stands.
+    static OutgoingFrame frameOf(OutgoingFrame queued) {
+        return queued instanceof Counted large ? large.frame : queued;
+    }
+
+    /// The likely size of a result of [#added].
+    static int sizeOf(OutgoingFrame queued) {
+        return switch (queued) {
+            case Counted large -> large.bytes;
+            case ManagedConnection.Movable movable -> Math.max(FRAME_BYTES, movable.expectedBytes());
+            default -> FRAME_BYTES;
+        };
+    }
+
     boolean hasWaiting() {
         return waiting > 0;
     }

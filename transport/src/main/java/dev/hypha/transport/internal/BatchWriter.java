@@ -240,6 +240,24 @@ final class BatchWriter extends FrameWriter {
         return !large.isEmpty();
     }
 
+    /// The bytes that the large messages have left.
+    long largeBytes() {
+        long bytes = 0;
+        for (LargeMessage each : large) {
+            bytes += each.body.readableBytes();
+        }
+        return bytes;
+    }
+
+    /// The largest size of a message that would not only wait behind the large ones, if it began now.
+    int overtakingBytes() {
+        int least = Integer.MAX_VALUE;
+        for (LargeMessage each : large) {
+            least = Math.min(least, each.body.readableBytes() / 2);
+        }
+        return Math.max(least, chunkBytes);
+    }
+
     /// Selects the large message of which a chunk is sent next: the one with the fewest bytes left. So the receiver
     /// can start with it early, and has few incomplete messages at a time. Some chunks are for the message that has
     /// waited longest, so that each one makes progress.

@@ -14,19 +14,25 @@ import dev.hypha.transport.TransportException;
 import dev.hypha.transport.TransportException.Code;
 import hypha.shaded.io.netty.buffer.ByteBuf;
 import hypha.shaded.io.netty.buffer.ByteBufAllocator;
+import hypha.shaded.io.netty.buffer.Unpooled;
 import hypha.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// One connection from beginning to end: the handshake, the exchange of frames, and the end by a farewell of one side
 /// or a broken link.
 ///
-/// The link calls [#opened], then any number of times [#room], [#received] (or [#receive]) and [#readComplete],
-/// then [#closed] once, all on the event loop.
-final class FrameConnection implements Connection, ManagedConnection, FrameParser.Sink {
+/// The link calls [#opened], and then reports to the [#reader]. A socket that resumes a connection gets one of these
+/// only for its handshake.
+final class FrameConnection implements Connection, ManagedConnection, FrameParser.Sink, ResumingLink.Owner {
     private static final Logger LOG = NodeLog.of(FrameConnection.class);
+
+    /// Acknowledgements come in smaller steps, so that a writer need not wait for their timer.
+    private static final long KEPT_BYTES_MIN = 1 << 20;
 
     private enum State {
         GREETING,
@@ -36,6 +42,8 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
     }
 
     private final Link link;
+    private final LinkReader reader;
+    private final Acknowledgements acknowledgements;
     private final Setup setup;
     private final ByteBufAllocator memory = BufferPool.SHARED;
     private final SendCredit sendCredit = new SendCredit();
@@ -58,10 +66,19 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
     private @Nullable FrameHandler handler;
     private @Nullable CloseReason reason;
     private @Nullable TransportException failure;
+    private @Nullable Resumption resumption;
+    private ByteBuf room = Unpooled.EMPTY_BUFFER;
+    private int roomFrom;
     private int framesRead;
+    /// Set if this socket continues another connection.
+    private @Nullable Runnable handOver;
 
-    FrameConnection(Link link, Setup setup) {
-        this.link = link;
+    FrameConnection(Link first, Setup setup) {
+        this.link = setup.session().graceMillis() > 0 && first instanceof SocketLink socket
+                ? new ResumingLink(
+                        socket, this, Math.max(KEPT_BYTES_MIN, setup.options().windowBytes()))
+                : first;
+        this.reader = link instanceof ResumingLink resuming ? resuming.firstReader() : this;
         this.setup = setup;
         this.receiveCredit = new ReceiveCredit(setup.options().windowBytes());
         this.writer = new BatchWriter(memory, setup.values(), setup.options().chunkBytes());
@@ -73,6 +90,7 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
                 out.writeLong(bytes);
             }
         });
+        this.acknowledgements = new Acknowledgements(link, writes::add);
         this.greeting = new Greeting(setup, link, writes::add);
         this.parser = new FrameParser(memory, setup.values(), setup.options().messageBytesMax(), traffic, this);
         this.liveness = new Liveness(link, setup.options(), this::ping, this::silent);
@@ -99,28 +117,46 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
 
     // Calls from the link.
 
+    LinkReader reader() {
+        return reader;
+    }
+
     void opened() {
         greeting.start();
         link.schedule(this::expireHandshake, setup.options().handshakeTimeout());
     }
 
-    ByteBuf room() {
-        return parser.room();
+    @Override
+    public ByteBuf room() {
+        room = parser.room();
+        roomFrom = room.writerIndex();
+        return room;
     }
 
-    /// Handles bytes that were read into [#room].
-    void received() {
+    @Override
+    public void received() {
         parse(null);
     }
 
-    /// Handles bytes that were not read into [#room].
-    void receive(ByteBuf bytes) {
+    @Override
+    public void receive(ByteBuf bytes) {
         parse(bytes);
+    }
+
+    @Override
+    public long bytesReceived() {
+        return acknowledgements.received();
+    }
+
+    @Override
+    public void writable() {
+        writes.turn();
     }
 
     private void parse(@Nullable ByteBuf bytes) {
         liveness.heard();
         writes.readStarted();
+        acknowledgements.count(bytes == null ? room.writerIndex() - roomFrom : bytes.readableBytes());
         try {
             if (bytes == null) {
                 parser.parse();
@@ -137,7 +173,8 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
         }
     }
 
-    void readComplete() {
+    @Override
+    public void readComplete() {
         FrameHandler open = handler;
         if (open != null && state == State.OPEN && framesRead > 0) {
             try {
@@ -151,6 +188,9 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
         framesRead = 0;
         releaseBuffersIfQuiet();
         writes.readComplete(frames);
+        if (handOver != null && state != State.CLOSED) {
+            handOver.run(); // only now, when WELCOME is written
+        }
     }
 
     /// A node has connections to all others, and most of them are quiet. Their buffers would take 0.6 MB for each peer.
@@ -182,14 +222,17 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
         }
     }
 
-    void closed(@Nullable Throwable cause) {
+    @Override
+    public void closed(@Nullable Throwable cause) {
         if (state != State.CLOSED) {
             state = State.CLOSED;
             liveness.stop();
+            if (resumption != null) {
+                resumption.stop();
+            }
             parser.close();
             if (reason == null) {
-                String why = cause == null ? "the peer is gone" : Causes.describe(cause);
-                reason = new CloseReason(CloseReason.Kind.BROKEN, why);
+                reason = Causes.ofBreak(cause);
             }
             writes.closed(reason);
         }
@@ -253,6 +296,20 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
 
     private void open(Greeting.Agreed agreed) {
         peer = agreed.peer();
+        if (link instanceof ResumingLink resuming && agreed.session().graceMillis() > 0) {
+            Resumption resumed = agreed.resumed();
+            if (resumed != null) {
+                parser.stop();
+                handOver = () -> {
+                    opening.complete(this);
+                    resumed.continueOn(resuming.surrender(), agreed.session().socket());
+                };
+                return;
+            }
+            resumption = new Resumption(resuming, setup, agreed.peer(), agreed.session(), new Subject());
+            resumption.start();
+        }
+        acknowledgements.start(agreed.peer(), resumption != null);
         parser.authenticated();
         writer.messageBytesMax(agreed.offer().messageBytesMax());
         sendCredit.grant(agreed.offer().windowBytes());
@@ -266,20 +323,18 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
     private void onOpenFrame(ArrivedFrame frame) {
         switch (frame.type()) {
             case FrameType.PING -> writes.add(ControlLaneFrame.signal(FrameType.PONG, frame.id()));
-            case FrameType.PONG -> {}
+            case FrameType.PONG -> liveness.answered(frame.id());
+            case FrameType.ACK -> {
+                acknowledgements.bulkMoves();
+                if (link instanceof ResumingLink resuming) {
+                    resuming.acknowledged(frame.id());
+                }
+            }
             case FrameType.CREDIT -> {
                 sendCredit.grant(frame.body().readLong());
                 writes.turn();
             }
-            case FrameType.CLOSE -> {
-                Handshake.Farewell farewell = Handshake.Farewell.read(frame.body());
-                CloseReason.Kind kind = switch (farewell.code()) {
-                    case GOODBYE -> CloseReason.Kind.REMOTE;
-                    case DECLARED_DEAD -> CloseReason.Kind.DECLARED_DEAD;
-                    default -> CloseReason.Kind.PROTOCOL_ERROR;
-                };
-                end(new CloseReason(kind, "the peer: " + farewell.code().text() + " " + farewell.reason()));
-            }
+            case FrameType.CLOSE -> onFarewell(Handshake.Farewell.read(frame.body()));
             case FrameType.RENEW -> {
                 if (setup.accepts()) {
                     throw new ProtocolException("RENEW from the side that dialled");
@@ -299,6 +354,15 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
 
     // The end.
 
+    private void onFarewell(Handshake.Farewell farewell) {
+        CloseReason why = farewell.asReason();
+        if (resumption == null || state == State.CLOSING) {
+            end(why);
+        } else {
+            fail(why.kind(), Code.GOODBYE, why.message()); // without an answer, the peer would take the end for a break
+        }
+    }
+
     private void refuse(ProtocolException e) {
         String message = String.valueOf(e.getMessage());
         if (e.isFromPeer()) {
@@ -310,7 +374,10 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
     }
 
     private void silent() {
-        fail(CloseReason.Kind.SILENT, Code.SILENT, "the peer was silent, and did not answer pings");
+        CloseReason why = new CloseReason(CloseReason.Kind.SILENT, "the peer was silent, and did not answer pings");
+        if (!interrupt(why)) {
+            fail(why.kind(), Code.SILENT, why.message());
+        }
     }
 
     private void fail(CloseReason.Kind kind, Code code, @Nullable String message) {
@@ -354,8 +421,8 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
         }
     }
 
-    private void ping() {
-        writes.add(ControlLaneFrame.signal(FrameType.PING, 0));
+    private void ping(long id) {
+        writes.add(ControlLaneFrame.signal(FrameType.PING, id));
     }
 
     // Calls from the node.
@@ -416,6 +483,9 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
                 if (reason == null) {
                     reason = why;
                 }
+                if (resumption != null) {
+                    resumption.closing();
+                }
             });
             link.schedule(link::close, setup.options().closeTimeout());
         } catch (RejectedExecutionException e) {
@@ -430,14 +500,62 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
         onLoop(() -> fail(why.kind(), code, why.message()));
     }
 
+    @Override
+    public boolean interrupt(CloseReason why) {
+        if (resumption != null) {
+            resumption.interrupt(why);
+        }
+        return resumption != null;
+    }
+
+    @Override
+    public Duration grace() {
+        return resumption == null ? Duration.ZERO : resumption.grace();
+    }
+
+    @Override
+    public long delayNanos() {
+        return link instanceof ResumingLink resuming ? resuming.delayNanos() : 0;
+    }
+
+    @Override
+    public boolean hasMovedBulkWithin(Duration time) {
+        return acknowledgements.hasMovedBulkWithin(time);
+    }
+
+    @Override
+    public boolean wasHeardSince(long nanos) {
+        boolean was = liveness.hasAnsweredSince(nanos);
+        if (!was) {
+            onLoop(() -> liveness.pingUnlessSince(nanos));
+        }
+        return was;
+    }
+
+    @Override
+    public long sendingNanos() {
+        return writes.sendingNanos();
+    }
+
+    @Override
+    public void withdraw(Duration kept, Predicate<Movable> taker) {
+        onLoop(() -> writes.withdraw(kept, taker));
+    }
+
+    @Override
+    public Counts counts() {
+        return traffic.counts(liveness.roundTripNanos());
+    }
+
     /// Breaks the link without a farewell; the peer does not learn the reason.
     void abort(CloseReason why) {
         onLoop(() -> end(why));
     }
 
-    private void onLoop(Runnable ending) {
+    @Override
+    public void onLoop(Runnable task) {
         try {
-            link.execute(ending);
+            link.execute(task);
         } catch (RejectedExecutionException e) {
             LOG.debug("closed already", e);
         }
@@ -453,8 +571,30 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
         return "Connection[" + (peer == null ? link.address() : peer.hello().node() + " at " + peer.address()) + "]";
     }
 
-    /// This connection, as seen by its upkeep.
-    private final class Subject implements ConnectionUpkeep.Subject {
+    /// This connection, as seen by its upkeep and its resumption.
+    private final class Subject implements ConnectionUpkeep.Subject, Resumption.Subject {
+        @Override
+        public void interrupted(CloseReason why) {
+            traffic.interrupted();
+            if (handler != null && reason == null) {
+                handler.onInterrupted(why);
+            }
+        }
+
+        @Override
+        public void resumed() {
+            traffic.resumed();
+            liveness.resumed();
+            if (handler != null) {
+                handler.onResumed();
+            }
+        }
+
+        @Override
+        public void end(CloseReason why) {
+            FrameConnection.this.end(why);
+        }
+
         @Override
         public @Nullable PeerInfo openPeer() {
             return state == State.OPEN ? peer : null;

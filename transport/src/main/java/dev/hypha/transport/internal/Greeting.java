@@ -31,12 +31,18 @@ final class Greeting {
     ///
     /// @param offer the limits of the peer
     /// @param peer the data of the peer
-    record Agreed(Handshake.Offer offer, PeerInfo peer) {}
+    /// @param session with the grace of both sides
+    /// @param resumed the connection that this socket continues, if any
+    record Agreed(
+            Handshake.Offer offer,
+            PeerInfo peer,
+            Handshake.Session session,
+            @Nullable Resumption resumed) {}
 
     /// Sends the first frame, if this side has dialled.
     void start() {
         if (!setup.accepts()) {
-            say(FrameType.HELLO, Handshake.VERSION_MIN, Handshake.VERSION_MAX);
+            say(FrameType.HELLO, Handshake.VERSION_MIN, Handshake.VERSION_MAX, setup.session());
         }
     }
 
@@ -53,10 +59,12 @@ final class Greeting {
         }
         Handshake.Offer offer = Handshake.read(frame.body());
         Proved peer = identify(offer);
+        Handshake.Session session = offer.session().limitedBy(setup.session());
+        @Nullable Resumption resumed = resumed(session, offer, peer);
         int version = setup.admission().admit(offer, setup.self());
         admitted = offer.hello();
-        say(FrameType.WELCOME, version, version);
-        return new Agreed(offer, peer.info(offer, version, link));
+        say(FrameType.WELCOME, version, version, session);
+        return new Agreed(offer, peer.info(offer, version, link), session, resumed);
     }
 
     private Agreed onWelcome(ArrivedFrame frame) {
@@ -69,7 +77,15 @@ final class Greeting {
         }
         Handshake.Offer offer = Handshake.read(frame.body());
         int version = setup.admission().agree(offer, setup.self());
-        return new Agreed(offer, identify(offer).info(offer, version, link));
+        Proved peer = identify(offer);
+        Handshake.Session session = setup.session().limitedBy(offer.session());
+        return new Agreed(offer, peer.info(offer, version, link), session, resumed(session, offer, peer));
+    }
+
+    private @Nullable Resumption resumed(Handshake.Session session, Handshake.Offer offer, Proved peer) {
+        return session.resumes()
+                ? setup.admission().resumable().resumedBy(setup.accepts(), offer, peer.identity)
+                : null;
     }
 
     /// Checks the peer's identity with the security provider.
@@ -94,8 +110,8 @@ final class Greeting {
         }
     }
 
-    private void say(byte type, int versionMin, int versionMax) {
-        Handshake.Offer offer = setup.offer(versionMin, versionMax);
+    private void say(byte type, int versionMin, int versionMax, Handshake.Session session) {
+        Handshake.Offer offer = setup.offer(versionMin, versionMax, session);
         out.accept(new ControlLaneFrame(writer -> Handshake.write(writer, type, offer)));
     }
 

@@ -5,6 +5,7 @@ import dev.hypha.Taint;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.Hello;
@@ -39,7 +40,32 @@ final class Handshake {
     /// @param windowBytes how much it accepts on the data lane before it sends credit
     /// @param messageBytesMax the largest message that it accepts
     /// @param hello its own data
-    record Offer(int versionMin, int versionMax, long features, long windowBytes, int messageBytesMax, Hello hello) {}
+    /// @param session sent only with [Features#RESUMPTION]
+    record Offer(
+            int versionMin,
+            int versionMax,
+            long features,
+            long windowBytes,
+            int messageBytesMax,
+            Hello hello,
+            Session session) {}
+
+    /// Whether a connection outlives its socket.
+    ///
+    /// @param graceMillis how long it waits for the next; in `WELCOME` the smaller value of both sides
+    /// @param id chosen by the side that dials
+    /// @param socket 0 for a new connection, and higher with each attempt to resume it
+    record Session(long graceMillis, long id, long socket) {
+        static final Session NONE = new Session(0, 0, 0);
+
+        boolean resumes() {
+            return socket != 0;
+        }
+
+        Session limitedBy(Session other) {
+            return new Session(Math.clamp(other.graceMillis, 0, Math.max(0, graceMillis)), id, socket);
+        }
+    }
 
     static void write(FrameWriter out, byte type, Offer offer) {
         Hello hello = offer.hello();
@@ -58,6 +84,11 @@ final class Handshake {
         out.writeLong(hello.catalogueFingerprint());
         writeLabels(out, hello.labels());
         writeTaints(out, hello.taints());
+        if ((offer.features() & Features.RESUMPTION) != 0) {
+            out.writeLong(offer.session().graceMillis());
+            out.writeLong(offer.session().id());
+            out.writeLong(offer.session().socket());
+        }
     }
 
     private static void writeLabels(WireWriter out, Map<String, String> labels) {
@@ -105,7 +136,10 @@ final class Handshake {
             List<Taint> taints = readTaints(in);
             Hello hello =
                     new Hello(cluster, node, incarnation, startedAtMillis, runsCalls, labels, taints, fingerprint);
-            return new Offer(versionMin, versionMax, features, windowBytes, messageBytesMax, hello);
+            Session session = (features & Features.RESUMPTION) == 0 || in.remaining() == 0
+                    ? Session.NONE
+                    : new Session(in.readLong(), in.readLong(), in.readLong());
+            return new Offer(versionMin, versionMax, features, windowBytes, messageBytesMax, hello, session);
         } catch (WireException | IllegalArgumentException e) {
             throw new ProtocolException("a handshake that cannot be read: " + e.getMessage());
         }
@@ -152,6 +186,16 @@ final class Handshake {
             out.begin(type, 0, 0);
             out.writeShort((short) code.number());
             out.writeString(reason.length() > REASON_MAX ? reason.substring(0, REASON_MAX) : reason);
+        }
+
+        /// What the peer's farewell means for this side.
+        CloseReason asReason() {
+            CloseReason.Kind kind = switch (code) {
+                case GOODBYE -> CloseReason.Kind.REMOTE;
+                case DECLARED_DEAD -> CloseReason.Kind.DECLARED_DEAD;
+                default -> CloseReason.Kind.PROTOCOL_ERROR;
+            };
+            return new CloseReason(kind, "the peer: " + code.text() + " " + reason);
         }
 
         static Farewell read(WireReader in) {

@@ -40,7 +40,12 @@ interface Link {
     /// Whether the link still transfers bytes.
     boolean isOpen();
 
-    /// Closes the link; [FrameConnection#closed] follows on the reading thread. Called from any thread.
+    /// Whether only control frames may be written, until the peer has acknowledged earlier bytes.
+    default boolean isFull() {
+        return false;
+    }
+
+    /// Closes the link; [LinkReader#closed] follows on the reading thread. Called from any thread.
     void close();
 
     /// Releases the resources of [#writeNow]. Called once, by the last owner of the right to write.

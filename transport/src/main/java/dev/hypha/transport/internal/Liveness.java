@@ -2,22 +2,27 @@ package dev.hypha.transport.internal;
 
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.transport.TransportOptions;
+import java.util.function.LongConsumer;
 
 /// Detects a peer that has disappeared without a farewell. It counts intervals without a byte, so that reading does not
-/// need the time.
+/// need the time. The ping of each interval also measures the round trip.
 final class Liveness {
     /// More reads than this in an interval are not only pings and gossip.
     private static final int QUIET_READS_MAX = 16;
 
     private final Link link;
     private final TransportOptions options;
-    private final Runnable ping;
+    private final LongConsumer ping;
     private final Runnable silent;
     private int reads;
     private boolean stopped;
     private int missed;
+    private long pingId;
+    private long pingNanos = System.nanoTime();
+    private volatile long answeredPingNanos = pingNanos;
+    private volatile long roundTripNanos;
 
-    Liveness(Link link, TransportOptions options, Runnable ping, Runnable silent) {
+    Liveness(Link link, TransportOptions options, LongConsumer ping, Runnable silent) {
         this.link = link;
         this.options = options;
         this.ping = ping;
@@ -49,13 +54,49 @@ final class Liveness {
         }
         missed = reads > 0 ? 0 : missed + 1;
         reads = 0;
-        if (missed > options.pingsMissedMax()) {
-            silent.run();
-            return;
-        }
+
         ErrorGuard.untilMemory(this::start); // first, so that a ping that fails is not the last one
-        if (missed > 0) {
-            ping.run();
+        if (missed > options.pingsMissedMax()) {
+            missed = 0;
+            silent.run();
+        } else {
+            sendPing();
         }
+    }
+
+    private void sendPing() {
+        if (link.isOpen()) {
+            pingNanos = System.nanoTime();
+            ping.accept(++pingId);
+        }
+    }
+
+    void pingUnlessSince(long nanos) {
+        if (pingNanos - nanos < 0) {
+            sendPing();
+        }
+    }
+
+    /// Thread-safe.
+    boolean hasAnsweredSince(long nanos) {
+        return answeredPingNanos - nanos >= 0;
+    }
+
+    void answered(long id) {
+        if (id == pingId && id != 0) {
+            answeredPingNanos = pingNanos;
+            roundTripNanos = Math.max(1, System.nanoTime() - pingNanos);
+        }
+    }
+
+    /// Begins anew on another socket. The answer to an earlier ping would measure the break.
+    void resumed() {
+        pingId++;
+        missed = 0;
+    }
+
+    /// The time of the last ping until its answer; 0 before the first. Thread-safe.
+    long roundTripNanos() {
+        return roundTripNanos;
     }
 }

@@ -3,6 +3,8 @@ package dev.hypha.transport.internal;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.OutgoingFrame;
+import java.time.Duration;
+import java.util.function.Predicate;
 
 /// What a node needs of a [Connection] beyond that public interface. Thread safe.
 public interface ManagedConnection {
@@ -13,6 +15,18 @@ public interface ManagedConnection {
     /// @param queued those that wait to be written
     /// @param queuedMax from where on senders wait
     record Flow(long unconsumed, long window, long queued, long queuedMax) {}
+
+    /// What a connection has done so far.
+    ///
+    /// @param roundTripNanos of its last ping, with the wait behind other bytes; 0 before the first
+    record Counts(long roundTripNanos, long bytesSent, long bytesReceived, long resumptions, boolean isInterrupted) {}
+
+    /// A frame of the data lane that another connection could carry as well, until it is written. If it is large,
+    /// smaller ones may pass it.
+    interface Movable extends OutgoingFrame {
+        /// Its likely size, also if it is encoded only when it is written. Asked by the thread that writes.
+        int expectedBytes();
+    }
 
     /// The connection itself, or for that of another transport the nearest that its public methods offer.
     static ManagedConnection of(Connection connection) {
@@ -30,6 +44,54 @@ public interface ManagedConnection {
 
     /// An approximate reading.
     Flow flow();
+
+    /// An approximate reading.
+    default Counts counts() {
+        return new Counts(0, 0, 0, 0, false);
+    }
+
+    /// The grace that both sides have agreed on.
+    default Duration grace() {
+        return Duration.ZERO;
+    }
+
+    /// Lets a connection with a grace drop its socket, and wait for another.
+    ///
+    /// @return false if it has no grace, and nothing was done
+    default boolean interrupt(CloseReason reason) {
+        return false;
+    }
+
+    /// For how long the frame that is being delivered has waited because of a break. Only for the event loop.
+    default long delayNanos() {
+        return 0;
+    }
+
+    /// Whether the peer has answered a ping that was sent after a time. If not, it gets one now, unless it has one.
+    default boolean wasHeardSince(long nanos) {
+        return true;
+    }
+
+    /// Whether the peer has recently sent or acknowledged many bytes.
+    default boolean hasMovedBulkWithin(Duration time) {
+        return false;
+    }
+
+    /// How long the network will need for the frames that wait; 0 unless it is what they wait for.
+    default long sendingNanos() {
+        return 0;
+    }
+
+    /// Offers the unwritten frames to a taker, on the event loop, and forgets those that it takes. Nothing happens if
+    /// another thread is writing.
+    ///
+    /// @param kept the first frames are not offered, as far as the network sends them within this time
+    default void withdraw(Duration kept, Predicate<Movable> taker) {}
+
+    /// Runs a task between two reads, unless the transport has ended. Only a connection with a grace must have this.
+    default void onLoop(Runnable task) {
+        throw new UnsupportedOperationException("this transport has no event loop");
+    }
 
     /// The connection of another transport.
     record Foreign(Connection connection) implements ManagedConnection {

@@ -12,6 +12,7 @@ import dev.hypha.transport.Transport;
 import dev.hypha.transport.TransportException;
 import dev.hypha.transport.TransportException.Code;
 import dev.hypha.transport.TransportOptions;
+import java.net.ConnectException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -65,7 +66,7 @@ public final class MemoryTransport implements Transport {
                     Code.UNREACHABLE,
                     endpoint.toString(),
                     "cannot connect: nobody listens by this name in this process",
-                    null);
+                    new ConnectException("refused"));
         }
         Setup setup = new Setup(false, endpoint.toString(), self, values, handlers, options, security, admission);
         MemoryLink here = new MemoryLink(loop, setup, endpoint.toString());

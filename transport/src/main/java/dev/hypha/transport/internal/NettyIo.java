@@ -3,6 +3,7 @@ package dev.hypha.transport.internal;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.TransportOptions.Io;
 import hypha.shaded.io.netty.channel.Channel;
+import hypha.shaded.io.netty.channel.ChannelException;
 import hypha.shaded.io.netty.channel.IoHandlerFactory;
 import hypha.shaded.io.netty.channel.ServerChannel;
 import hypha.shaded.io.netty.channel.epoll.Epoll;
@@ -78,6 +79,8 @@ enum NettyIo {
     /// Netty's value for an event array that grows, so that all events are handled at once.
     private static final int EVENTS_GROW = 0;
 
+    private static final int UNSENT_BYTES_MAX = 128 << 10;
+
     abstract IoHandlerFactory handlers();
 
     abstract Class<? extends ServerChannel> serverChannel(Endpoint endpoint);
@@ -110,5 +113,19 @@ enum NettyIo {
             }
             case NIO -> NIO;
         };
+    }
+
+    /// Keeps unsent bytes out of the kernel's queue, where no control frame can pass them. Only epoll can ask for that,
+    /// and loopback is faster without it.
+    static void limitUnsentBytes(Channel channel) {
+        if (channel instanceof EpollSocketChannel socket
+                && socket.remoteAddress() != null
+                && !socket.remoteAddress().getAddress().isLoopbackAddress()) {
+            try {
+                socket.config().setTcpNotSentLowAt(UNSENT_BYTES_MAX);
+            } catch (ChannelException e) {
+                // Some sandboxes lack the option, and the connection works without it.
+            }
+        }
     }
 }

@@ -16,7 +16,6 @@ import hypha.shaded.io.netty.channel.unix.UnixChannel;
 import hypha.shaded.io.netty.handler.ssl.SslHandler;
 import hypha.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import hypha.shaded.io.netty.util.UncheckedBooleanSupplier;
-import hypha.shaded.io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,7 +30,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /// A link over a socket, with a Netty channel. It reads directly into the connection's receive buffer.
-final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
+final class NettyLink extends ChannelInboundHandlerAdapter implements SocketLink {
     /// The limits for reading from one connection before others are served.
     private static final int READS_MAX = 64;
     private static final int READ_BYTES_MAX = 16 * FrameParser.BUFFER_BYTES;
@@ -40,11 +39,15 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
     static final int WRITE_BYTES_MAX = 2 << 20;
 
     private final Channel channel;
-    private final EventExecutor loop;
+
     private final @Nullable SslHandler tls;
     private final boolean directWrites;
     private final String address;
     private final FrameConnection connection;
+    private volatile EventLoop loop;
+    private LinkReader reader;
+    /// Whether it is between two event loops.
+    private volatile boolean moves;
     private @Nullable ChannelHandlerContext context;
     private @Nullable Throwable cause;
     private long bytesSincePause;
@@ -57,6 +60,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
         this.directWrites = setup.options().directWrites();
         this.address = address;
         this.connection = new FrameConnection(this, setup);
+        this.reader = connection.reader();
         if (tls == null) {
             channel.config().setRecvByteBufAllocator(new IntoRoom());
         }
@@ -78,6 +82,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
         if (directWrites && tls == null && channel instanceof UnixChannel unix) {
             direct = DirectWriter.of(unix.fd());
         }
+        NettyIo.limitUnsentBytes(channel);
         connection.opened();
     }
 
@@ -86,9 +91,9 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
         ByteBuf bytes = (ByteBuf) message;
         try {
             if (tls != null) {
-                connection.receive(bytes);
+                reader.receive(bytes);
             } else {
-                connection.received();
+                reader.received();
             }
         } finally {
             bytes.release();
@@ -97,18 +102,20 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        connection.readComplete();
+        reader.readComplete();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        connection.closed(cause);
+        reader.closed(cause);
     }
 
     /// Also handles the end of a channel that was never active, such as a failed attempt to connect.
     @Override
     public void channelUnregistered(ChannelHandlerContext ctx) {
-        connection.closed(cause);
+        if (!moves) {
+            reader.closed(cause);
+        }
     }
 
     @Override
@@ -120,7 +127,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable thrown) {
-        cause = thrown;
+        cause = cause instanceof Error ? cause : thrown;
         ErrorGuard.checkUsable("a connection", thrown);
         if (tls != null) {
             connection.tlsFailed(thrown);
@@ -129,6 +136,28 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
     }
 
     // Calls from the connection.
+
+    @Override
+    public void handOver(SocketLink home, LinkReader next, Runnable whenMoved) {
+        EventLoop target = ((NettyLink) home).loop;
+        reader = next;
+        if (target.equals(loop)) {
+            whenMoved.run();
+            return;
+        }
+        moves = true;
+        channel.config().setAutoRead(false);
+        var _ = channel.deregister().addListener(_ -> {
+            var _ = target.register(channel).addListener(registered -> {
+                if (registered.isSuccess()) { // else Netty has closed the channel
+                    loop = target;
+                    moves = false;
+                    whenMoved.run();
+                    execute(() -> channel.config().setAutoRead(true));
+                }
+            });
+        });
+    }
 
     @Override
     public boolean inEventLoop() {
@@ -258,7 +287,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 
         @Override
         public ByteBuf allocate(ByteBufAllocator unused) {
-            return connection.room().retain();
+            return reader.room().retain();
         }
 
         @Override

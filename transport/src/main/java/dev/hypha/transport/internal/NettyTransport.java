@@ -79,7 +79,7 @@ public final class NettyTransport implements Transport {
 
     @Override
     public Listener listen(Endpoint endpoint, Hello self, ValueCodec values, FrameHandler.Factory handlers) {
-        Setup setup = new Setup(true, endpoint.toString(), self, values, handlers, options, security, admission);
+        Setup setup = setup(true, endpoint, self, values, handlers);
         return endpoint instanceof Endpoint.Unix unix ? listenUnix(unix, setup) : listenTcp(endpoint, setup);
     }
 
@@ -142,7 +142,16 @@ public final class NettyTransport implements Transport {
     public Connection connect(Endpoint endpoint, Hello self, ValueCodec values, FrameHandler.Factory handlers)
             throws InterruptedException {
 
-        Setup setup = new Setup(false, endpoint.toString(), self, values, handlers, options, security, admission);
+        return connect(endpoint, setup(false, endpoint, self, values, handlers));
+    }
+
+    private Setup setup(
+            boolean accepts, Endpoint endpoint, Hello self, ValueCodec values, FrameHandler.Factory handlers) {
+        return new Setup(accepts, endpoint.toString(), self, values, handlers, options, security, admission)
+                .withGrace(again -> connect(endpoint, again));
+    }
+
+    private Connection connect(Endpoint endpoint, Setup setup) throws InterruptedException {
         SocketAddress address = address(endpoint, false);
         CompletableFuture<FrameConnection> made = new CompletableFuture<>();
         Bootstrap bootstrap = new Bootstrap()
@@ -175,7 +184,9 @@ public final class NettyTransport implements Transport {
                     "cannot connect: " + why(connected.cause()),
                     connected.cause());
         }
-        handlers.reached();
+        if (!setup.session().resumes()) {
+            setup.handlers().reached();
+        }
         return await(made.join(), connected.channel(), endpoint);
     }
 
@@ -281,10 +292,11 @@ public final class NettyTransport implements Transport {
             connection.upkeep().securityChanged(SecurityProvider.Change.KEYS);
         }
         totals.opened(connection.traffic());
-        var _ = channel.closeFuture().addListener(_ -> connections.remove(connection));
+
         var _ = connection.ended().thenRun(() -> {
             totals.closed(connection.traffic());
             connection.upkeep().expelled().ifPresent(totals::refused);
+            connections.remove(connection);
         });
         channel.pipeline().addLast(link);
         return connection;
@@ -339,6 +351,8 @@ public final class NettyTransport implements Transport {
         while (!connections.isEmpty() && System.nanoTime() < end) {
             java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
         }
+        // One with a grace would take the end of its socket for a break.
+        connections.forEach(each -> each.abort(new CloseReason(CloseReason.Kind.LOCAL, "the transport is closed")));
         var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 

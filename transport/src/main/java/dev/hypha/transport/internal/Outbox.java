@@ -5,7 +5,9 @@ import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.OutgoingFrame;
 import hypha.shaded.io.netty.util.internal.PlatformDependent;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -23,11 +25,15 @@ final class Outbox {
     private final SendCredit credit;
     private final Backlog backlog;
     private final Queue<OutgoingFrame> control = PlatformDependent.newMpscQueue();
-    private final Queue<OutgoingFrame> data = PlatformDependent.newMpscQueue();
+    private final DataQueue data = new DataQueue();
 
     private @Nullable LastFrame last;
     private boolean lastWritten;
     private long smallBytes;
+    /// Stands for the frames whose size is not known yet.
+    private long lastDataBytes;
+    /// What the large messages had left after the last batch.
+    private volatile long largeBytes;
     private int framesWritten;
     private final Traffic traffic;
     /// Whether data waits for credit, and has been counted.
@@ -53,8 +59,10 @@ final class Outbox {
     }
 
     /// Whether a frame can be written now.
-    boolean isReady() {
-        return !control.isEmpty() || (!data.isEmpty() && credit.isLeft() && last == null);
+    boolean isReady(boolean onlyControl) {
+        return !control.isEmpty()
+                || (!onlyControl
+                        && (largeBytes > 0 || (last == null ? !data.isEmpty() && credit.isLeft() : !lastWritten)));
     }
 
     boolean lacksCredit() {
@@ -63,6 +71,26 @@ final class Outbox {
 
     long queuedBytes() {
         return backlog.bytes(data.size());
+    }
+
+    /// The queued bytes, and the rest of the messages that have begun.
+    long unsentBytes() {
+        return Math.max(queuedBytes(), data.size() * lastDataBytes) + largeBytes;
+    }
+
+    /// Offers the movable frames that end after the next `keptBytes` to a taker.
+    void withdraw(long keptBytes, Predicate<ManagedConnection.Movable> taker) {
+        AtomicLong ahead = new AtomicLong(largeBytes);
+        data.withdraw(queued -> {
+            boolean isTaken = ahead.addAndGet(Backlog.sizeOf(queued)) > keptBytes
+                    && Backlog.frameOf(queued) instanceof ManagedConnection.Movable movable
+                    && taker.test(movable);
+            if (isTaken) {
+                backlog.removed(queued);
+            }
+            return isTaken;
+        });
+        announceRoom();
     }
 
     /// Waits while too much is queued.
@@ -80,17 +108,22 @@ final class Outbox {
     }
 
     /// Encodes frames that may be sent now, until there are enough bytes.
-    void fill(long enough) {
+    void fill(long enough, boolean onlyControl) {
         while (writer.pending() < enough) {
             OutgoingFrame urgent = control.poll();
             if (urgent != null) {
                 encode(urgent, FrameLayout.LANE_CONTROL);
+            } else if (onlyControl) {
+                break;
             } else if (writer.hasLarge() && (smallBytes >= CHUNK_EVERY_BYTES || !encodeData())) {
                 smallBytes = 0;
                 writer.writeChunk();
             } else if (!writer.hasLarge() && !encodeData()) {
                 break;
             }
+        }
+        if (largeBytes > 0 || writer.hasLarge()) {
+            largeBytes = writer.largeBytes();
         }
         // A control frame may have come just before the last one, and the peer reads nothing after that.
         if (last != null && !lastWritten && !writer.hasLarge() && control.isEmpty()) {
@@ -111,7 +144,7 @@ final class Outbox {
             return false;
         }
         stalled = false;
-        OutgoingFrame frame = data.poll();
+        OutgoingFrame frame = data.poll(writer.hasLarge() ? writer.overtakingBytes() : Integer.MAX_VALUE);
         if (frame == null) {
             return false;
         }
@@ -136,6 +169,7 @@ final class Outbox {
             if (lane == FrameLayout.LANE_DATA) {
                 credit.use(size);
                 smallBytes += size;
+                lastDataBytes = size;
             }
         } catch (RuntimeException | Error e) {
             drop(frame, new CloseReason(CloseReason.Kind.UNENCODABLE, e.toString()));
@@ -166,7 +200,7 @@ final class Outbox {
         for (OutgoingFrame frame = control.poll(); frame != null; frame = control.poll()) {
             drop(frame, reason);
         }
-        for (OutgoingFrame frame = data.poll(); frame != null; frame = data.poll()) {
+        for (OutgoingFrame frame = data.poll(Integer.MAX_VALUE); frame != null; frame = data.poll(Integer.MAX_VALUE)) {
             drop(frame, reason);
         }
         backlog.release();

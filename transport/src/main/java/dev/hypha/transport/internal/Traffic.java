@@ -22,6 +22,8 @@ final class Traffic {
     // written by the event loop
     private long bytesReceived;
     private long framesReceived;
+    private long resumptions;
+    private boolean isInterrupted;
 
     /// Notes that a batch of frames is written next.
     void batch(int frames) {
@@ -42,6 +44,19 @@ final class Traffic {
     void received(long bytes) {
         framesReceived++;
         bytesReceived += bytes;
+    }
+
+    void interrupted() {
+        isInterrupted = true;
+    }
+
+    void resumed() {
+        isInterrupted = false;
+        resumptions++;
+    }
+
+    ManagedConnection.Counts counts(long roundTripNanos) {
+        return new ManagedConnection.Counts(roundTripNanos, bytesSent, bytesReceived, resumptions, isInterrupted);
     }
 
     /// Returns the counts of the connection, which may be closed already.

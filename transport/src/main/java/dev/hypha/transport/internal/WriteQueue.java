@@ -10,7 +10,9 @@ import hypha.shaded.io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -30,9 +32,6 @@ final class WriteQueue {
     private static final Logger LOG = NodeLog.of(WriteQueue.class);
     private static final VarHandle OWNED;
 
-    /// The maximum number of bytes that are passed to the link at a time. Control frames can overtake the bytes
-    /// after them.
-    private static final long FILL_BYTES = 512 * 1024;
     private static final int DIRECT_ROUNDS = 2;
     /// The maximum number of frames that are held back until the end of a read. More of them are sent earlier, so
     /// that the peer can already work on them.
@@ -55,6 +54,8 @@ final class WriteQueue {
     private final DirectWritePolicy directWritePolicy = new DirectWritePolicy();
     private final Runnable loopTurn = this::writeOnLoop;
 
+    private final Runnable whenDrained = this::drained;
+    private final SendRate rate = new SendRate();
     private final Runnable handOver;
 
     private boolean owned;
@@ -65,6 +66,7 @@ final class WriteQueue {
     private boolean reading;
     private boolean heldForRead;
     private int held;
+    private boolean isFlushing;
 
     WriteQueue(
             Link link,
@@ -102,13 +104,33 @@ final class WriteQueue {
 
     /// Waits while too much is queued, unless all calls of the node depend on this thread.
     void awaitRoom() {
-        if ((owned || outbox.lacksCredit()) && !NodeThread.isCurrent()) {
+        if ((owned || outbox.lacksCredit() || link.isFull() || !link.isOpen()) && !NodeThread.isCurrent()) {
             outbox.awaitRoom(() -> closed != null);
         }
     }
 
     long queuedBytes() {
         return outbox.queuedBytes();
+    }
+
+    /// As [ManagedConnection#sendingNanos].
+    long sendingNanos() {
+        return rate.waits() ? (long) (rate.nanosPerByte(System.nanoTime()) * outbox.unsentBytes()) : 0;
+    }
+
+    /// As [ManagedConnection#withdraw]. Called on the event loop, which is the owner while it waits for the socket.
+    void withdraw(Duration kept, Predicate<ManagedConnection.Movable> taker) {
+        if (rate.waits()) {
+            double nanosPerByte = rate.nanosPerByte(System.nanoTime());
+            outbox.withdraw(nanosPerByte == 0 ? Long.MAX_VALUE : (long) (kept.toNanos() / nanosPerByte), taker);
+        } else if (kept.isZero() && OWNED.compareAndSet(this, false, true)) {
+            try {
+                outbox.withdraw(0, taker);
+            } finally {
+                letGo();
+                turn();
+            }
+        }
     }
 
     private void writeEarlyIfMuch() {
@@ -142,9 +164,9 @@ final class WriteQueue {
             return !finished || !outbox.isEmpty();
         }
         if (!link.isOpen()) {
-            return false; // closed() follows
+            return false; // it is closed or resumed later
         }
-        return outbox.isReady();
+        return outbox.isReady(link.isFull());
     }
 
     /// Writes as the owner.
@@ -243,7 +265,7 @@ final class WriteQueue {
                 return true;
             }
             writer.gather(false);
-            outbox.fill(FILL_BYTES);
+            outbox.fill(rate.batchBytes(), link.isFull());
             outbox.announceRoom();
             writer.seal();
             if (!writer.hasSealed()) {
@@ -251,15 +273,29 @@ final class WriteQueue {
                 return true;
             }
             traffic.sent(writer.pending());
+            rate.wrote(writer.pending());
             for (ByteBuf next = writer.pollSealed(); next != null; next = writer.pollSealed()) {
                 link.write(next);
             }
             encoded(outbox.takeFramesWritten());
-            if (!link.flush(loopTurn)) {
+            isFlushing = true;
+            if (!link.flush(whenDrained)) {
+                if (isFlushing && !rate.waits()) { // else the link has called back already
+                    rate.beginsToWait(System.nanoTime());
+                }
                 return false;
             }
+            isFlushing = false;
             writer.reuse();
         }
+    }
+
+    private void drained() {
+        isFlushing = false;
+        if (rate.waits()) {
+            rate.endsToWait(System.nanoTime());
+        }
+        writeOnLoop();
     }
 
     /// Writes the queued frames from this thread, if they are few.
@@ -269,7 +305,7 @@ final class WriteQueue {
         writer.gather(true);
         try {
             for (int round = 0; round < DIRECT_ROUNDS; round++) {
-                outbox.fill(BatchWriter.BATCH_BYTES / 2);
+                outbox.fill(BatchWriter.BATCH_BYTES / 2, false);
                 encoded(outbox.takeFramesWritten());
                 if (writer.hasSealed() || writer.hasLarge() || outbox.isLastWritten()) {
                     return false;

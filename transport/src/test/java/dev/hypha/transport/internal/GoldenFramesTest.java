@@ -41,7 +41,7 @@ class GoldenFramesTest {
             0x1122334455667788L);
 
     private static Handshake.Offer offer(int version) {
-        return new Handshake.Offer(1, version, 0, 16 << 20, 256 << 20, HELLO);
+        return new Handshake.Offer(1, version, 0, 16 << 20, 256 << 20, HELLO, Handshake.Session.NONE);
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // the lambdas capture nothing

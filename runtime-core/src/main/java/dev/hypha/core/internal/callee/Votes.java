@@ -2,6 +2,7 @@ package dev.hypha.core.internal.callee;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// The votes of a worker on which side of a broken connection between two other nodes takes over its detached calls.
@@ -18,6 +19,27 @@ public final class Votes {
     private record Vote(boolean forCallee, long nanos) {}
 
     private final Map<Sides, Vote> given = new HashMap<>();
+
+    /// The incarnations of the workers that have dialled this one, by connection.
+    private final Map<Object, Long> connected = new HashMap<>();
+
+    /// When such a connection has ended. For as long as a vote is kept, its worker counts this one as lost.
+    private final Map<Long, Long> partedNanos = new HashMap<>();
+
+    public synchronized void met(Object connection, long incarnation) {
+        connected.put(connection, incarnation);
+    }
+
+    public synchronized void parted(Object connection, long now) {
+        partedNanos.values().removeIf(at -> now - at > KEPT_NANOS);
+        Optional.ofNullable(connected.remove(connection)).ifPresent(each -> partedNanos.put(each, now));
+    }
+
+    /// Whether a worker cannot take calls over without this one.
+    public synchronized boolean knows(long incarnation, long now) {
+        return connected.containsValue(incarnation)
+                || (partedNanos.containsKey(incarnation) && now - partedNanos.get(incarnation) <= KEPT_NANOS);
+    }
 
     /// Returns whether a node gets the vote.
     ///

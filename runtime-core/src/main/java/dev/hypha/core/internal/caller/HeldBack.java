@@ -112,7 +112,7 @@ public final class HeldBack {
         if (line == null || call.equals(passing)) {
             return false;
         }
-        long size = (long) CALL_BYTES + call.queuedBytes();
+        long size = sizeOf(call);
         line.calls.put(call, size);
         heldBytes += size;
         return true;
@@ -132,6 +132,16 @@ public final class HeldBack {
         OutgoingFrame first = line.calls.sequencedKeySet().getFirst();
         remove(line.kind, first);
         return first;
+    }
+
+    /// What an unwritten call counts for.
+    public static long sizeOf(OutgoingFrame call) {
+        return (long) CALL_BYTES + call.queuedBytes();
+    }
+
+    /// How much more may be unwritten, here and in the connection, before senders wait.
+    public synchronized long roomBytes() {
+        return bytesMax - heldBytes - connection.flow().queued();
     }
 
     /// The first calls of each kind.
@@ -169,10 +179,7 @@ public final class HeldBack {
     /// Waits while a kind has calls here, and too much is unwritten. An interrupt ends the wait, and stays set.
     public synchronized void awaitRoom(long kind) {
         try {
-            while (heldBytes + connection.flow().queued() > bytesMax
-                    && heldBytes > 0
-                    && lines.containsKey(kind)
-                    && !NodeThread.isCurrent()) {
+            while (roomBytes() < 0 && heldBytes > 0 && lines.containsKey(kind) && !NodeThread.isCurrent()) {
                 wait();
             }
         } catch (InterruptedException e) {

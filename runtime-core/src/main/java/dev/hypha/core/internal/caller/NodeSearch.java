@@ -64,8 +64,8 @@ public final class NodeSearch {
         isCapacityPromised = false;
     }
 
-    /// Records that a node had accepted the call, so that the next wait for one gets the whole timeout.
-    public void wasAccepted() {
+    /// Gives the next wait for a node the whole timeout.
+    public void restartWait() {
         timeout = null;
     }
 

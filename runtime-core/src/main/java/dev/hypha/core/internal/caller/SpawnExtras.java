@@ -147,7 +147,7 @@ public final class SpawnExtras {
     /// Records how an attempt ended that may have run, before another one follows.
     public void ran(Failure ended) {
         history.ran(ended);
-        search.wasAccepted();
+        search.restartWait();
     }
 
     /// Begins the next attempt of a call that its node has given back while it ran.

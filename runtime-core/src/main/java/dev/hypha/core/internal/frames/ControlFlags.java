@@ -41,5 +41,9 @@ public final class ControlFlags {
     /// The node that has asked gets the vote.
     public static final int VOTE_GRANTED = 1 << 1;
 
+    /// In an answer: the lost node has not dialled the witness, and so would not ask it. From the side that has
+    /// dialled: no request, but the end of those that it repeats.
+    public static final int VOTE_OF_STRANGER = 1 << 2;
+
     private ControlFlags() {}
 }

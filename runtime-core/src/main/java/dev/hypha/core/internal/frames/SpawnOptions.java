@@ -92,6 +92,24 @@ public record SpawnOptions(
                 timeLimitNanos);
     }
 
+    /// These options for a frame that has waited on its way.
+    public SpawnOptions after(long nanos) {
+        return new SpawnOptions(
+                Math.max(1, timeoutNanos - nanos),
+                attempt,
+                priority,
+                idempotencyKey,
+                detached,
+                demands,
+                callers,
+                trace,
+                name,
+                logEntries,
+                checkpoint,
+                unit,
+                timeLimitNanos);
+    }
+
     /// Reads and checks a name. It must be one line, because names are shown in logs and tables, and the sender
     /// may not have checked this.
     private static String readName(WireReader in) {

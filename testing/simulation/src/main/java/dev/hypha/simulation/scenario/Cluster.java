@@ -77,6 +77,10 @@ final class Cluster {
         return processes.stream().filter(NodeProcess::isUp).toList();
     }
 
+    boolean hasAllProcesses() {
+        return processes.stream().allMatch(NodeProcess::isUp);
+    }
+
     List<NodeProcess> workersUp() {
         return up().stream().filter(each -> !each.name.equals(CLIENT)).toList();
     }
@@ -87,6 +91,7 @@ final class Cluster {
         return !alive.isEmpty()
                 && up().stream()
                         .allMatch(each -> activeWorkers(each).equals(alive)
+                                && !each.transport.waitsForSocket()
                                 && each.transport.links().stream()
                                         .allMatch(link ->
                                                 link.isOpen() && link.peer().isOpen()));

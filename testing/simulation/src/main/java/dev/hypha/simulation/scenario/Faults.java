@@ -21,8 +21,10 @@ import java.util.random.RandomGenerator;
 final class Faults {
     private enum Fault {
         RESET,
+        BREAK_IN_FRAME,
         HALF_OPEN,
         HOLD,
+        OUTAGE,
         RENEW,
         SUSPECT,
         DECLARE_DEAD,
@@ -52,6 +54,11 @@ final class Faults {
         if (mix.stressed().containsAll(List.of(Feature.RETRIES, Feature.CHECKPOINTS))) { // a drain moves only these
             choices.addAll(Collections.nCopies(choices.size(), Fault.DRAIN));
         }
+        if (cluster.shape.grace().isZero()) {
+            choices.removeAll(List.of(Fault.BREAK_IN_FRAME, Fault.OUTAGE));
+        } else {
+            choices.addAll(List.of(Fault.BREAK_IN_FRAME, Fault.BREAK_IN_FRAME, Fault.OUTAGE, Fault.OUTAGE));
+        }
         this.cluster = cluster;
         this.journal = journal;
         this.random = random;
@@ -65,17 +72,27 @@ final class Faults {
         }
         NodeProcess victim = anyOf(
                 switch (fault) {
-                    case RESET, HALF_OPEN, HOLD, RENEW, DECLARE_DEAD, KILL -> cluster.up();
+                    case RESET, BREAK_IN_FRAME, HALF_OPEN, HOLD, OUTAGE, RENEW, DECLARE_DEAD, KILL -> cluster.up();
                     default -> cluster.workersUp();
                 });
         scheduler.trace().add(() -> "FAULT " + fault + " " + victim.name);
         scheduler.stalls().expectFault();
         switch (fault) {
-            case RESET ->
-                breakLinks(victim, link -> {
-                    link.breakOff(false);
-                    link.peer().breakOff(false);
-                });
+            case RESET -> {
+                noteBreak(victim.name);
+                reset(victim);
+            }
+            case BREAK_IN_FRAME -> {
+                noteBreak(victim.name);
+                for (int times = random.nextInt(1, 4); times > 0; times--) {
+                    for (SimulatedLink link : victim.transport.links()) {
+                        (random.nextBoolean() ? link : link.peer())
+                                .breakAfter(random.nextLong(1, 2L << random.nextInt(4, 18)));
+                    }
+                    pause();
+                }
+            }
+            case OUTAGE -> outage(victim);
             case HALF_OPEN -> breakLinks(victim, link -> link.breakOff(random.nextBoolean()));
             case HOLD -> hold(victim.node.id().name());
             case RENEW -> victim.transport.links().forEach(SimulatedLink::renew);
@@ -103,6 +120,41 @@ final class Faults {
     private void breakLinks(NodeProcess victim, Consumer<SimulatedLink> how) {
         journal.incidents.add(victim.name, Trouble.BROKEN_CONNECTION);
         victim.transport.links().forEach(how);
+    }
+
+    private static void reset(NodeProcess victim) {
+        for (SimulatedLink link : victim.transport.links()) {
+            link.breakOff(false);
+            link.peer().breakOff(false);
+        }
+    }
+
+    /// With a grace, a break that both sides notice excuses nothing, unless another fault delays its end.
+    private void noteBreak(String process) {
+        if (cluster.shape.grace().isZero()) {
+            journal.incidents.add(process, Trouble.BROKEN_CONNECTION);
+        } else {
+            journal.incidents.addResumable(process);
+        }
+    }
+
+    /// Takes the network from a node for seconds, which may be more than the grace.
+    private void outage(NodeProcess victim) throws InterruptedException {
+        NodeId id = victim.node.id();
+        Duration time = Duration.ofMillis(random.nextInt(500, 8_000));
+        journal.incidents.add(victim.name, Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS, Trouble.SILENCE);
+        if (!cluster.shape.grace().equals(Shape.AMPLE_GRACE)) {
+            journal.incidents.add(victim.name, Trouble.NO_WORKER);
+        }
+        cluster.network.holdInbound(id.name(), time);
+        cluster.network.holdOutbound(id.name(), time);
+        if (random.nextBoolean()) {
+            reset(victim);
+        }
+        pause();
+        cluster.tellOthers(id, peers -> peers.dead(id, "it did not answer in time"));
+        Thread.sleep(time);
+        cluster.tellOthers(id, peers -> peers.alive(id));
     }
 
     private void hold(String node) {

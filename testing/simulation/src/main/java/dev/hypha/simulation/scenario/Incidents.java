@@ -21,6 +21,7 @@ final class Incidents {
     private static final Set<Trouble> CLUSTER_WIDE = EnumSet.of(Trouble.NO_WORKER, Trouble.FULL_NODE);
 
     private final List<Incident> all = new ArrayList<>();
+    private final List<Incident> resumable = new ArrayList<>();
     private long recoveredNanos = Long.MAX_VALUE;
 
     private record Incident(Trouble trouble, String node, long fromNanos) {}
@@ -34,6 +35,21 @@ final class Incidents {
 
     void addSince(long nanos, String process, Trouble trouble) {
         all.add(new Incident(trouble, NodeProcess.nodeName(process), nanos));
+        countResumable();
+    }
+
+    /// Notes breaks that a grace hides.
+    void addResumable(String process) {
+        resumable.add(new Incident(Trouble.BROKEN_CONNECTION, NodeProcess.nodeName(process), System.nanoTime()));
+        countResumable();
+    }
+
+    /// A connection cannot resume while the network is silent, or after one of its nodes has closed.
+    private void countResumable() {
+        if (has(Trouble.SILENCE) || has(Trouble.CLOSED_CALLER)) {
+            all.addAll(resumable);
+            resumable.clear();
+        }
     }
 
     /// Ends the troubles so far. Only nodes that are too small stay so.

@@ -59,6 +59,7 @@ final class NodeProcess {
                 LabelProof.NONE,
                 Observation.NONE,
                 shape.nodeOptions(slots)));
+        node.peers().reconnectGrace(shape.grace());
         Scheduler.current().trace().add(() -> "starts with " + slots + " slots and " + resources);
     }
 

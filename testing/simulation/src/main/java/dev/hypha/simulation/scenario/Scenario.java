@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// The story of one seed.
 public final class Scenario implements Callable<Integer> {
@@ -86,10 +87,28 @@ public final class Scenario implements Callable<Integer> {
         Map<String, CallHistory> histories = CallHistory.of(mix, journal.events);
         Checker.check(histories, call -> journal.around(call, histories)).forEach(trace::violated);
         new TimeChecker(histories, journal, cluster.workersUp()).check();
+        if (cluster.shape.grace().equals(Shape.AMPLE_GRACE) && cluster.hasAllProcesses()) {
+            histories.values().forEach(this::checkGrace);
+        }
         checkBuffers();
         return (int) journal.events.stream()
                 .filter(each -> each.kind() == CallEvent.Kind.SPAWNED)
                 .count();
+    }
+
+    /// Between live nodes, only a call that nobody wants any more may be given up within the grace.
+    private void checkGrace(CallHistory call) {
+        boolean mayBeUnwanted = Stream.of(Feature.CANCELS, Feature.SCOPES).anyMatch(call.plan()::has)
+                || call.plan().parent().isPresent();
+        boolean mayFindNoNode = Stream.of(
+                        Circumstances.Trouble.FULL_NODE, Circumstances.Trouble.TAINT, Circumstances.Trouble.FENCE)
+                .anyMatch(journal.incidents::has);
+        if (!mayBeUnwanted
+                && !(mayFindNoNode && call.plan().has(Feature.RETRIES))
+                && call.all(CallEvent.Kind.FAILED).stream()
+                        .anyMatch(each -> each.detail().startsWith("Lost"))) {
+            trace.violated(call.violates(Invariant.NO_LOSS, "Lost within the grace"));
+        }
     }
 
     /// Calls wait for a processor only once their node has seen their function compute.
@@ -198,6 +217,7 @@ public final class Scenario implements Callable<Integer> {
     private void checkBuffers() throws InterruptedException {
         trace.add(() -> "ends all connections, to count the buffers");
         cluster.up().forEach(each -> each.transport.unplug(false));
+        cluster.up().forEach(each -> each.transport.endConnections());
         Thread.sleep(5);
         Buffers.unreleased().stream()
                 .filter(each -> !journal.killed.contains(each.process()))

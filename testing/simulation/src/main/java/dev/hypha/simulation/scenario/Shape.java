@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
 /// @param creditBytes the credit of a connection
 /// @param socketBytes what a link takes before it is read
 /// @param delayMax the longest delay of the network
+/// @param grace how long a connection waits for a new socket
 record Shape(
         int workers,
         boolean realMembership,
@@ -23,7 +24,11 @@ record Shape(
         int heapBytes,
         int creditBytes,
         int socketBytes,
-        Duration delayMax) {
+        Duration delayMax,
+        Duration grace) {
+    /// Longer than all faults of a seed together.
+    static final Duration AMPLE_GRACE = Duration.ofSeconds(45);
+
     private static final int AMPLE = 1 << 30;
 
     static Shape draw(RandomGenerator random) {
@@ -34,7 +39,12 @@ record Shape(
                 random.nextInt(12) == 0 ? 400_000 : AMPLE,
                 random.nextBoolean() ? 64 << 10 : 16 << 20,
                 1 << random.nextInt(12, 22),
-                Duration.ofNanos(random.nextBoolean() ? 0 : 1L << random.nextInt(15, 22)));
+                Duration.ofNanos(random.nextBoolean() ? 0 : 1L << random.nextInt(15, 22)),
+                switch (random.nextInt(6)) {
+                    case 0, 1 -> AMPLE_GRACE;
+                    case 2 -> Duration.ofSeconds(2);
+                    default -> Duration.ZERO;
+                });
     }
 
     boolean mayRefuse() {

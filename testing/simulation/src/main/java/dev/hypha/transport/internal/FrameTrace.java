@@ -15,6 +15,11 @@ final class FrameTrace {
             ByteBuffer.allocate(FrameLayout.HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private int bodyLeft;
 
+    /// Stops naming frames: a socket that resumes a connection may begin in the middle of one.
+    void lose() {
+        bodyLeft = Integer.MAX_VALUE;
+    }
+
     /// Takes the next bytes, and lists the frames whose headers end in them.
     String describe(byte[] bytes) {
         List<String> frames = new ArrayList<>();

@@ -18,17 +18,20 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It is in the transport's package because [Link] is not public.
 @NullMarked
-public final class SimulatedLink implements Link {
+public final class SimulatedLink implements SocketLink {
     private static final byte[] END = new byte[0];
 
     private final Scheduler scheduler = Scheduler.current();
     private final SimulatedTransport owner;
-    private final FrameConnection connection;
+    private FrameConnection connection;
     private final FrameTrace frames = new FrameTrace();
     private final FrameTrace arrivals = new FrameTrace();
     private final Queue<Segment> inbox = new ArrayDeque<>();
     private final int number;
     private SimulatedLink peer = this;
+    private LinkReader reader;
+    /// After how many more bytes that it reads this end breaks.
+    private long bytesUntilBreak = Long.MAX_VALUE;
     private @Nullable Runnable whenDrained;
     private long inFlight;
     private boolean readIsDue;
@@ -43,6 +46,7 @@ public final class SimulatedLink implements Link {
         this.owner = owner;
         this.number = number;
         this.connection = new FrameConnection(this, setup);
+        this.reader = connection.reader();
     }
 
     void openWith(SimulatedLink other) {
@@ -65,6 +69,20 @@ public final class SimulatedLink implements Link {
     public void breakOff(boolean silent) {
         this.silent = silent;
         end();
+    }
+
+    /// Breaks the socket when this end has read some more bytes, which may be in the middle of a frame.
+    public void breakAfter(long bytes) {
+        bytesUntilBreak = bytes;
+    }
+
+    @Override
+    public void handOver(SocketLink home, LinkReader next, Runnable whenMoved) {
+        reader = next;
+        connection = ((SimulatedLink) home).connection;
+        frames.lose();
+        arrivals.lose();
+        whenMoved.run();
     }
 
     /// Asks for a new connection, as after a change of certificates.
@@ -109,11 +127,14 @@ public final class SimulatedLink implements Link {
             if (!ends) {
                 scheduler.trace().add(() -> "reads from " + address() + ": " + arrivals.describe(bytes));
                 peer.arrived(bytes.length);
-                connection.receive(Unpooled.wrappedBuffer(bytes));
+                int count = (int) Math.min(bytes.length, bytesUntilBreak);
+                bytesUntilBreak -= count;
+                ends = bytesUntilBreak == 0;
+                reader.receive(Unpooled.wrappedBuffer(bytes, 0, count));
             }
         }
         if (!toldClosed) {
-            connection.readComplete();
+            reader.readComplete();
         }
         readIsDue = false;
         if (ends) {
@@ -143,7 +164,8 @@ public final class SimulatedLink implements Link {
             later(
                     () -> {
                         toldClosed = true;
-                        connection.closed(null);
+                        owner.forget(this);
+                        reader.closed(null);
                     },
                     0);
             arrived(0);

@@ -13,6 +13,7 @@ import dev.hypha.transport.Transport;
 import dev.hypha.transport.TransportException;
 import dev.hypha.transport.TransportException.Code;
 import dev.hypha.transport.TransportOptions;
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,8 +31,10 @@ public final class SimulatedTransport implements Transport {
     private final SerialExecutor loop = new SerialExecutor(1, LoopThread.factory("loop"));
     private final Admission admission = new Admission();
     private final List<SimulatedLink> links = new ArrayList<>();
+    private final List<FrameConnection> connections = new ArrayList<>();
     private @Nullable Setup accepting;
     private boolean closed;
+    private boolean isSilent;
 
     /// Starts the event loop of a node. Others reach it at the memory endpoint with its name.
     public SimulatedTransport(String node, SimulatedNetwork network, TransportOptions options) {
@@ -60,7 +63,19 @@ public final class SimulatedTransport implements Transport {
     /// Breaks all connections at one instant and makes no others, as the end of a process or of its machine does.
     public void unplug(boolean silently) {
         closed = true;
+        isSilent = silently;
         links().forEach(silently ? link -> link.breakOff(true) : SimulatedLink::close);
+    }
+
+    /// Whether a connection is interrupted.
+    public boolean waitsForSocket() {
+        return connections.stream().anyMatch(each -> each.counts().isInterrupted());
+    }
+
+    /// Ends also the connections that would wait for their grace.
+    public void endConnections() {
+        List.copyOf(connections)
+                .forEach(each -> each.abort(new CloseReason(CloseReason.Kind.LOCAL, "the transport is closed")));
     }
 
     @Override
@@ -83,9 +98,11 @@ public final class SimulatedTransport implements Transport {
     @Override
     public Connection connect(Endpoint endpoint, Hello self, ValueCodec values, FrameHandler.Factory handlers)
             throws InterruptedException {
-        SimulatedLink link = Scheduler.current()
-                .thread()
-                .atomically(() -> dial(endpoint, setup(false, endpoint, self, values, handlers)));
+        return connect(endpoint, setup(false, endpoint, self, values, handlers));
+    }
+
+    private Connection connect(Endpoint endpoint, Setup setup) throws InterruptedException {
+        SimulatedLink link = Scheduler.current().thread().atomically(() -> dial(endpoint, setup));
         try {
             return link.connection().opening().get();
         } catch (ExecutionException e) {
@@ -99,7 +116,11 @@ public final class SimulatedTransport implements Transport {
     private SimulatedLink dial(Endpoint endpoint, Setup setup) {
         SimulatedTransport other = network.listeners.get(endpoint);
         if (closed || other == null || other.closed || other.accepting == null) {
-            throw new TransportException(Code.UNREACHABLE, endpoint.toString(), "nobody listens", null);
+            throw new TransportException(
+                    Code.UNREACHABLE,
+                    endpoint.toString(),
+                    "nobody listens",
+                    closed || (other != null && other.isSilent) ? null : new ConnectException("refused"));
         }
         int number = ++network.connections;
         SimulatedLink link = add(setup, number);
@@ -110,21 +131,28 @@ public final class SimulatedTransport implements Transport {
     private Setup setup(
             boolean accepts, Endpoint endpoint, Hello self, ValueCodec values, FrameHandler.Factory handlers) {
         return new Setup(
-                accepts,
-                endpoint.toString(),
-                self,
-                values,
-                handlers,
-                options,
-                PlaintextSecurity.loopbackOnly(),
-                admission);
+                        accepts,
+                        endpoint.toString(),
+                        self,
+                        values,
+                        handlers,
+                        options,
+                        PlaintextSecurity.loopbackOnly(),
+                        admission)
+                .withGrace(again -> connect(endpoint, again));
     }
 
     private SimulatedLink add(Setup setup, int number) {
         SimulatedLink link = new SimulatedLink(this, setup, number);
         links.add(link);
-        var _ = link.connection().ended().thenRun(() -> links.remove(link));
+        FrameConnection connection = link.connection();
+        connections.add(connection);
+        var _ = connection.ended().thenRun(() -> connections.remove(connection));
         return link;
+    }
+
+    void forget(SimulatedLink link) {
+        links.remove(link);
     }
 
     @Override
@@ -139,12 +167,13 @@ public final class SimulatedTransport implements Transport {
 
     private void end(BiConsumer<FrameConnection, CloseReason> how) {
         closed = true;
-        links().forEach(link ->
-                how.accept(link.connection(), new CloseReason(CloseReason.Kind.LOCAL, "the transport is closed")));
+        CloseReason reason = new CloseReason(CloseReason.Kind.LOCAL, "the transport is closed");
+        List.copyOf(connections).forEach(each -> how.accept(each, reason));
         long end = System.nanoTime() + options.closeTimeout().toNanos();
-        for (long pause = 100_000; !links.isEmpty() && System.nanoTime() < end; pause += pause / 2) {
+        for (long pause = 100_000; !connections.isEmpty() && System.nanoTime() < end; pause += pause / 2) {
             Scheduler.current().pass(pause);
         }
+        endConnections();
         links().forEach(SimulatedLink::close);
         loop.shutdown();
     }

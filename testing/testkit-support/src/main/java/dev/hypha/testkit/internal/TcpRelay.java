@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -11,6 +12,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Passes connections on to a port of loopback, and breaks them as a test wishes. Thread safe.
@@ -22,6 +26,8 @@ public final class TcpRelay implements Closeable {
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
     private volatile int target;
     private volatile boolean isCut;
+    private volatile LongSupplier budgets = () -> Long.MAX_VALUE;
+    private final AtomicLong relayed = new AtomicLong();
 
     /// Sees the bytes of one connection, as ISO 8859-1, before they are passed on. It may close the client's socket.
     public interface Filter {
@@ -72,7 +78,9 @@ public final class TcpRelay implements Closeable {
                 try {
                     return copy(client, server, client, filter::toServer);
                 } finally {
-                    server.shutdownOutput(); // the filter still sees the last answer
+                    if (!server.isOutputShutdown()) {
+                        server.shutdownOutput(); // the filter still sees the last answer
+                    }
                 }
             });
             return copy(server, client, client, filter::toClient);
@@ -84,12 +92,30 @@ public final class TcpRelay implements Closeable {
     private boolean copy(Socket from, Socket to, Socket client, Check check) throws IOException {
         to.setTcpNoDelay(true);
         byte[] bytes = new byte[1 << 16];
-        for (int count; (count = from.getInputStream().read(bytes)) > 0; ) {
+        long left = budgets.getAsLong();
+        for (int count; (count = from.getInputStream().read(bytes, 0, (int) Math.min(left, bytes.length))) > 0; ) {
+            left -= count;
+            relayed.addAndGet(count);
             if (!silent.contains(client) && check.passes(new String(bytes, 0, count, ISO_8859_1), client)) {
                 to.getOutputStream().write(bytes, 0, count);
             }
         }
+        if (left == 0) {
+            to.shutdownOutput(); // a reset could destroy what was relayed, so that no socket would ever get anywhere
+            from.getInputStream().transferTo(OutputStream.nullOutputStream());
+        }
         return true;
+    }
+
+    /// Breaks each new connection at a random byte, after 4 to 8 KB in one direction. A tenth of all bytes so far is
+    /// added, so that a hundred megabytes take a hundred handshakes and not twenty thousand.
+    public void breakOften() {
+        breakAfter(() -> ThreadLocalRandom.current().nextInt(4 << 10, 8 << 10) + relayed.get() / 10);
+    }
+
+    /// Breaks each new connection after a number of bytes in one direction.
+    public void breakAfter(LongSupplier bytes) {
+        budgets = bytes;
     }
 
     /// Where clients connect.

@@ -1,0 +1,171 @@
+package dev.hypha.core;
+
+import dev.hypha.Failure;
+import dev.hypha.Placement;
+import dev.hypha.Strategy;
+import dev.hypha.core.internal.caller.HeldBack;
+import dev.hypha.core.internal.caller.RetryDecision;
+import dev.hypha.transport.internal.ManagedConnection;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Leads calls around a connection that is slow or interrupted. The timers look, and the connection's event loop acts.
+///
+/// | the connection | its calls |
+/// |---|---|
+/// | needs seconds for its unwritten calls | go to nodes that are easier to reach, except the next ones |
+/// | is interrupted | end as without a grace, if they are cancelled or past their deadline |
+/// | leads to an [absent][LinkBreak] node | go to a node that answers, if they wait or have a retry |
+final class Detours {
+    private static final int TICKS_PER_LOOK = 5;
+
+    /// A slow connection keeps the calls that it sends in this time, and lags with twice as many.
+    private static final Duration KEPT = Duration.ofMillis(500);
+
+    /// After a shorter interruption, the callee itself confirms a cancellation.
+    private static final Duration CANCEL_PATIENCE = Duration.ofSeconds(1);
+
+    /// When this node's own network returns, its connections resume within this time of each other. The first must
+    /// not repeat the running calls of the others.
+    private static final Duration SETTLING = Duration.ofSeconds(6);
+
+    private final Destinations destinations;
+    private final Balancing balancing;
+    private final Supplier<List<CallerLink>> links;
+    private int ticks;
+
+    Detours(Destinations destinations, Balancing balancing, Supplier<List<CallerLink>> links) {
+        this.destinations = destinations;
+        this.balancing = balancing;
+        this.links = links;
+    }
+
+    void tick() {
+        if (++ticks % TICKS_PER_LOOK != 0) {
+            return;
+        }
+        List<CallerLink> all = links.get();
+        for (CallerLink each : all) {
+            each.interruption().look();
+            each.lags(connectionOf(each).sendingNanos() > 2 * KEPT.toNanos());
+        }
+        for (CallerLink each : all) {
+            if (each.interruption().isAbsent() || each.interruption().hasLasted(CANCEL_PATIENCE)) {
+                connectionOf(each).onLoop(() -> leaveInterrupted(each));
+            } else if (each.lags()) {
+                leaveSlow(each);
+            }
+        }
+    }
+
+    private static ManagedConnection connectionOf(CallerLink link) {
+        return ManagedConnection.of(link.connection());
+    }
+
+    private Stream<Destination> reachableApartFrom(CallerLink link) {
+        return destinations.all().stream()
+                .filter(each -> each.isUsable() && each.info().runsCalls() && !each.isHardToReach())
+                .filter(each -> !each.info().id().equals(link.peerId()));
+    }
+
+    // ---- a slow connection
+
+    /// What a node can take in one look. Its own counts show the moved calls only later.
+    private static final class Room {
+        final Destination node;
+        long bytes;
+        long load;
+
+        Room(Destination node) {
+            this.node = node;
+            this.bytes =
+                    node.link != null ? node.link.outgoing().roomBytes() : node.isFull(Map.of()) ? 0 : Long.MAX_VALUE;
+            this.load = node.load();
+        }
+
+        double loadPerProcessor() {
+            return (double) load / Math.max(1, node.processors());
+        }
+    }
+
+    private void leaveSlow(CallerLink link) {
+        List<Room> rooms = reachableApartFrom(link)
+                .map(Room::new)
+                .filter(each -> each.bytes > 0)
+                .toList();
+        if (!rooms.isEmpty()) {
+            connectionOf(link)
+                    .withdraw(KEPT, frame -> frame instanceof SpawnedCall<?> call && divert(call, link, rooms));
+        }
+    }
+
+    /// With another strategy or with preferences, the program has said where it wants the call.
+    private boolean divert(SpawnedCall<?> call, CallerLink link, List<Room> rooms) {
+        Placement placement = call.call().placement();
+        if (Balancing.isBound(call)
+                || !(placement.strategy() instanceof Strategy.LeastLoaded)
+                || !placement.rules().preferred().isEmpty()) {
+            return false;
+        }
+        Optional<Room> best = rooms.stream()
+                .filter(each -> each.bytes > 0 && balancing.mayTake(each.node, call))
+                .min(Comparator.comparingDouble(Room::loadPerProcessor));
+        best.ifPresent(room -> {
+            room.bytes -= HeldBack.sizeOf(call);
+            room.load++;
+            call.extras().search().directTo(room.node.info().id());
+            call.attemptFailed(FailedAttempt.TAKEN_BACK, link);
+        });
+        return best.isPresent();
+    }
+
+    // ---- an interrupted connection
+
+    private void leaveInterrupted(CallerLink link) {
+        LinkBreak interruption = link.interruption();
+        if (!interruption.isInterrupted()) {
+            return;
+        }
+        List<Destination> others = reachableApartFrom(link)
+                .filter(each -> interruption.isAbsent()
+                        && (each.link == null
+                                || (each.link.interruption().isSteadyFor(SETTLING)
+                                        && each.link.interruption().wasHeardDuring(interruption))))
+                .toList();
+        Predicate<SpawnedCall<?>> hasOther = call ->
+                !call.known().history().isResent() && others.stream().anyMatch(each -> balancing.mayTake(each, call));
+        link.outgoing()
+                .leaveBehind(call ->
+                        call.isDone() || call.isCancelRequested() || (hasOther.test(call) && survivesLoss(call, link)));
+        if (!others.isEmpty()) {
+            link.outgoing().heldBack(Integer.MAX_VALUE).stream()
+                    .filter(hasOther)
+                    .forEach(link.outgoing()::takeBackHeld);
+            connectionOf(link).withdraw(Duration.ZERO, frame -> {
+                if (frame instanceof SpawnedCall<?> call && hasOther.test(call)) {
+                    call.attemptFailed(FailedAttempt.TAKEN_BACK, link);
+                    return true;
+                }
+                return false;
+            });
+        }
+    }
+
+    /// Whether a call would go on if its node were lost. A callee may yet adopt a detached call that waits there.
+    /// Conditions of retries are the program's code, which the event loop does not run.
+    private static boolean survivesLoss(SpawnedCall<?> call, CallerLink link) {
+        if (call.isQueuedThere()) {
+            return !call.isDetached() || call.isIdempotent();
+        }
+        RetryDecision.Attempt attempt = FailedAttempt.progressOf(call);
+        return !attempt.rules().hasConditions()
+                && attempt.lostNodes() + 1 < RetryDecision.LOST_NODES_MAX
+                && RetryDecision.of(new Failure.Lost(link.peerId()), attempt) == RetryDecision.AGAIN;
+    }
+}

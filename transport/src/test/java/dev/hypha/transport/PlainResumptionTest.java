@@ -1,0 +1,3 @@
+package dev.hypha.transport;
+
+class PlainResumptionTest extends ResumptionContract {}
