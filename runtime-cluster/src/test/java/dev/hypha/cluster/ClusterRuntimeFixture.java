@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 
 /// Several cluster nodes in one JVM for the contract suites: workers that know each other, and a client.
 final class ClusterRuntimeFixture implements ClusterFixture {
@@ -42,10 +43,19 @@ final class ClusterRuntimeFixture implements ClusterFixture {
     /// @param security returns the security provider of the node with the given name
     ClusterRuntimeFixture(
             FixtureSpec spec, IntFunction<String> endpoints, Function<String, SecurityProvider> security) {
+        this(spec, endpoints, security, UnaryOperator.identity());
+    }
+
+    /// @param more changes the settings of each node
+    ClusterRuntimeFixture(
+            FixtureSpec spec,
+            IntFunction<String> endpoints,
+            Function<String, SecurityProvider> security,
+            UnaryOperator<ClusterRuntimeBuilder> more) {
         List<String> bound = new ArrayList<>();
         for (int i = 0; i < spec.workers(); i++) {
             SecurityProvider provider = security.apply("worker-" + i);
-            ClusterRuntimeBuilder builder = builder(spec)
+            ClusterRuntimeBuilder builder = more.apply(builder(spec))
                     .node("worker-" + i)
                     .security(provider)
                     .listen(endpoints.apply(i))
@@ -59,7 +69,7 @@ final class ClusterRuntimeFixture implements ClusterFixture {
             workers.put(worker.self().id(), worker);
             bound.add(worker.endpoint().orElseThrow().toString());
         }
-        caller = builder(spec)
+        caller = more.apply(builder(spec))
                 .node("caller")
                 .security(security.apply("caller"))
                 .client()

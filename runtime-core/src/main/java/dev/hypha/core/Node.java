@@ -447,8 +447,8 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     private synchronized void free(Consumer<Transport> ending) {
         base.facts().close();
         executors.forEach(ExecutorService::shutdownNow);
-        for (Transport.Listener listener : listeners) {
-            listener.close();
+        if (base.reconnectGrace().isZero()) { // else the transport does it, when the last outcomes have arrived
+            listeners.forEach(Transport.Listener::close);
         }
         ending.accept(spec.transport());
         base.services().stop();

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.callee.Votes;
+import dev.hypha.core.internal.callee.Votes.Answer;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.transport.Connection;
@@ -41,12 +42,6 @@ final class Witnesses implements Voting {
     /// When this node has last asked for each.
     @GuardedBy("this")
     private final Map<Claim, Long> claimedNanos = new LinkedHashMap<>();
-
-    private enum Answer {
-        REFUSED,
-        GRANTED,
-        GRANTED_BY_STRANGER
-    }
 
     /// @param other the incarnation of the lost node
     private record Claim(long other, int flags) {
@@ -194,11 +189,12 @@ final class Witnesses implements Voting {
             return;
         }
         int side = frame.flags() & ControlFlags.VOTE_AS_CALLEE;
-        // Before the vote, because the other side claims it before it becomes known.
-        int stranger = own.knows(frame.id(), System.nanoTime()) ? 0 : ControlFlags.VOTE_OF_STRANGER;
-        boolean granted = own.grant(asking.peer().hello().incarnation(), frame.id(), side != 0, System.nanoTime());
-        asking.send(new ControlFrame(
-                FrameType.VOTE, side | stranger | (granted ? ControlFlags.VOTE_GRANTED : 0), frame.id()));
+        int answer = switch (own.grant(asking.peer().hello().incarnation(), frame.id(), side != 0, System.nanoTime())) {
+            case REFUSED -> 0;
+            case GRANTED -> ControlFlags.VOTE_GRANTED;
+            case GRANTED_BY_STRANGER -> ControlFlags.VOTE_GRANTED | ControlFlags.VOTE_OF_STRANGER;
+        };
+        asking.send(new ControlFrame(FrameType.VOTE, side | answer, frame.id()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.Call;
 import dev.hypha.Cancellation;
 import dev.hypha.JoinHandle;
+import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
@@ -237,6 +238,26 @@ class CallGuaranteesTest {
         assertFalse(caller.parts()
                 .routing()
                 .witnesses()
-                .allowPlacingAgain(caller.parts().routing().destinations().linkTo(callee.id()), false));
+                .allowPlacingAgain(caller.parts().routing().destinations().linkTo(callee.id()), false, true));
+    }
+
+    @Test
+    void aWorkerThatTheCalleeDidNotKnowCannotGiveItsCallsToTheCaller() throws InterruptedException {
+        Node callee = worker("a", NodeOptions.DEFAULT);
+        Node stranger = worker("b", NodeOptions.DEFAULT);
+        Node caller = client();
+        Witnesses witnesses = caller.parts().routing().witnesses();
+        CallerLink broken = caller.parts().routing().destinations().linkTo(callee.id());
+        assertTrue(callee.parts()
+                .routing()
+                .witnesses()
+                .allowAdopting(caller.parts().base().hello()));
+        assertFalse(witnesses.allowPlacingAgain(broken, false, false));
+        assertTrue(witnesses.allowPlacingAgain(broken, false, true), "the successor of a process that has ended");
+
+        callee.peers().add(workers.getLast());
+        var _ = callee.spawn(TestFunctionsCalls.whereAmI().on(Placement.onNode(stranger.id())))
+                .join();
+        assertFalse(witnesses.allowPlacingAgain(broken, false, false), "after the two have met");
     }
 }

@@ -202,4 +202,14 @@ abstract class ResumptionContract extends CreditContract {
         connection.close(new CloseReason(CloseReason.Kind.LOCAL, "done"));
         assertEquals(CloseReason.Kind.LOCAL, client.closeReason().kind());
     }
+
+    @Test
+    void aTransportThatClosesDeliversItsLastFramesThroughBreaks() throws Exception {
+        serving = open(options().closeTimeout(Duration.ofMinutes(1)));
+        connect();
+        server.connection().send(new TestFrame(1, new byte[20_000]));
+        serving.close();
+        assertEquals(CloseReason.Kind.REMOTE, client.closeReason().kind());
+        assertEquals(1, client.count.get());
+    }
 }

@@ -41,7 +41,7 @@ final class TestPeer implements FrameHandler.Factory {
 
     private static final AtomicLong INCARNATIONS = new AtomicLong();
 
-    final Hello self;
+    Hello self;
     final List<Received> received = new CopyOnWriteArrayList<>();
     final AtomicInteger count = new AtomicInteger();
     final AtomicLong bytes = new AtomicLong();

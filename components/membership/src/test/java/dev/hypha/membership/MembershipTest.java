@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// Single nodes, event by event. Simulations with the testkit test how many nodes behave together.
@@ -89,6 +91,19 @@ class MembershipTest {
         a.on(new Event.Received(B, b.sent.remove()), 1_000);
         assertEquals(ClusterNode.State.ACTIVE, a.state(A));
         assertEquals(ClusterNode.State.ACTIVE, a.state(B));
+    }
+
+    @Test
+    void aSuspectIsSparedAsLongAsItsBytesArrive() {
+        Driver b = first();
+        b.on(new Event.Received(A, joining(1, 0).sent.remove()), 1_000);
+        AtomicBoolean sends = new AtomicBoolean(true);
+        b.membership.spare(node -> node.equals(A) && sends.get());
+        LongStream.range(11, 600).forEach(tenth -> b.on(new Event.Tick(), 100 * tenth));
+        assertEquals(ClusterNode.State.SUSPECT, b.state(A));
+        sends.set(false);
+        LongStream.range(600, 660).forEach(tenth -> b.on(new Event.Tick(), 100 * tenth));
+        assertEquals(ClusterNode.State.DEAD, b.state(A));
     }
 
     @Test

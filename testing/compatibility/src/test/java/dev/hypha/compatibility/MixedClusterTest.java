@@ -82,6 +82,7 @@ class MixedClusterTest {
                         .client()
                         .peers(old.endpoint())
                         .connectTimeout(Duration.ofMinutes(2))
+                        .reconnectGrace(Duration.ofMinutes(5))
                         .start()) {
             Operator operator =
                     console.operator().waiting(Duration.ofMinutes(2)).onBehalfOf(Identity.ofUser("ada"));
@@ -106,7 +107,7 @@ class MixedClusterTest {
         }
     }
 
-    /// A worker of today joins the released one.
+    /// A worker of today joins the released one. Like the client, it offers a grace that the other does not know.
     private static void assertReleasesAreSeen(ReleasedState state, ChildJvm old, ClusterRuntime client)
             throws Exception {
         HyphaRelease then = new HyphaRelease(state.number(), Optional.of(state.name()));
@@ -114,6 +115,7 @@ class MixedClusterTest {
         try (ClusterRuntime today = ClusterRuntime.builder()
                         .cluster("shop")
                         .node("today-1")
+                        .reconnectGrace(Duration.ofMinutes(5))
                         .listen("tcp://127.0.0.1:0")
                         .peers(old.endpoint())
                         .start();

@@ -11,6 +11,13 @@ final class Admission {
     private final Map<NodeId, Guest> guests = new HashMap<>();
     private final ResumableConnections resumable = new ResumableConnections();
 
+    private boolean isClosed;
+
+    /// Admits only sockets that resume a connection from now on.
+    synchronized void close() {
+        isClosed = true;
+    }
+
     ResumableConnections resumable() {
         return resumable;
     }
@@ -22,6 +29,9 @@ final class Admission {
     synchronized int admit(Handshake.Offer offer, Hello self) {
         int version = Math.min(offer.versionMax(), Handshake.VERSION_MAX);
         check(offer, self, version);
+        if (isClosed && !offer.session().resumes()) {
+            throw new ProtocolException(Code.UNREACHABLE, self.node() + " is closing");
+        }
         Hello peer = offer.hello();
         resumable.met(peer);
         Guest guest = guests.get(peer.node());

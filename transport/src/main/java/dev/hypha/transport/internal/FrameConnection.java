@@ -16,10 +16,8 @@ import hypha.shaded.io.netty.buffer.ByteBuf;
 import hypha.shaded.io.netty.buffer.ByteBufAllocator;
 import hypha.shaded.io.netty.buffer.Unpooled;
 import hypha.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -28,7 +26,7 @@ import org.slf4j.Logger;
 ///
 /// The link calls [#opened], and then reports to the [#reader]. A socket that resumes a connection gets one of these
 /// only for its handshake.
-final class FrameConnection implements Connection, ManagedConnection, FrameParser.Sink, ResumingLink.Owner {
+final class FrameConnection implements Connection, FrameParser.Sink, ResumingLink.Owner {
     private static final Logger LOG = NodeLog.of(FrameConnection.class);
 
     /// Acknowledgements come in smaller steps, so that a writer need not wait for their timer.
@@ -68,6 +66,7 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
     private @Nullable TransportException failure;
     private @Nullable Resumption resumption;
     private ByteBuf room = Unpooled.EMPTY_BUFFER;
+    private ManagedConnection controls;
     private int roomFrom;
     private int framesRead;
     /// Set if this socket continues another connection.
@@ -95,6 +94,7 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
         this.parser = new FrameParser(memory, setup.values(), setup.options().messageBytesMax(), traffic, this);
         this.liveness = new Liveness(link, setup.options(), this::ping, this::silent);
         this.upkeep = new ConnectionUpkeep(link, setup, new Subject());
+        this.controls = newControls();
     }
 
     /// Completed when the handshake is over.
@@ -211,13 +211,7 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
                 return;
             }
             TlsFailure why = TlsFailure.explain(cause);
-            failure = switch (why.kind()) {
-                case REFUSED -> new TransportException(Code.NOT_AUTHENTICATED, setup.endpoint(), why.text(), cause);
-                case REFUSED_BY_PEER ->
-                    TransportException.byPeer(Code.NOT_AUTHENTICATED, setup.endpoint(), why.text(), cause);
-                case GONE -> new TransportException(Code.UNREACHABLE, setup.endpoint(), why.text(), cause);
-                case UNCLEAR -> TransportException.passing(Code.NOT_AUTHENTICATED, setup.endpoint(), why.text(), cause);
-            };
+            failure = why.asException(setup.endpoint(), cause);
             reason = new CloseReason(CloseReason.Kind.NOT_AUTHENTICATED, why.text());
         }
     }
@@ -308,6 +302,7 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
             }
             resumption = new Resumption(resuming, setup, agreed.peer(), agreed.session(), new Subject());
             resumption.start();
+            controls = newControls();
         }
         acknowledgements.start(agreed.peer(), resumption != null);
         parser.authenticated();
@@ -375,8 +370,8 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
 
     private void silent() {
         CloseReason why = new CloseReason(CloseReason.Kind.SILENT, "the peer was silent, and did not answer pings");
-        if (!interrupt(why)) {
-            fail(why.kind(), Code.SILENT, why.message());
+        if (!controls.interrupt(why)) {
+            giveUp(why);
         }
     }
 
@@ -398,7 +393,9 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
             return;
         }
         state = State.CLOSING;
-        writes.add(new ControlLaneFrame(out -> new Handshake.Farewell(code, message).write(out, type)));
+        if (!setup.session().resumes()) { // else the peer may expect a count, and no frame
+            writes.add(new ControlLaneFrame(out -> new Handshake.Farewell(code, message).write(out, type)));
+        }
         link.execute(link::close);
     }
 
@@ -446,25 +443,6 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
     }
 
     @Override
-    public void sendWithoutWaiting(OutgoingFrame frame) {
-        writes.add(frame);
-    }
-
-    @Override
-    public void awaitRoom() {
-        writes.awaitRoom();
-    }
-
-    @Override
-    public Flow flow() {
-        return new Flow(
-                receiveCredit.unconsumed(),
-                setup.options().windowBytes(),
-                writes.queuedBytes(),
-                setup.options().queuedBytesMax());
-    }
-
-    @Override
     public void consumed(long bytes) {
         if (bytes > 0 && receiveCredit.consumed(bytes)) {
             writes.add(creditFrame);
@@ -478,6 +456,9 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
 
     @Override
     public void close(CloseReason why) {
+        if (setup.session().resumes()) {
+            return; // it ends with its handshake, and the connection that it continues may need it
+        }
         try {
             link.execute(() -> {
                 if (reason == null) {
@@ -494,71 +475,33 @@ final class FrameConnection implements Connection, ManagedConnection, FrameParse
         writes.add(new Goodbye(why));
     }
 
-    @Override
-    public void giveUp(CloseReason why) {
-        Code code = why.kind() == CloseReason.Kind.DECLARED_DEAD ? Code.DECLARED_DEAD : Code.SILENT;
-        onLoop(() -> fail(why.kind(), code, why.message()));
+    private void giveUp(CloseReason why) {
+        fail(
+                why.kind(),
+                why.kind() == CloseReason.Kind.DECLARED_DEAD ? Code.DECLARED_DEAD : Code.SILENT,
+                why.message());
     }
 
-    @Override
-    public boolean interrupt(CloseReason why) {
-        if (resumption != null) {
-            resumption.interrupt(why);
-        }
-        return resumption != null;
+    ManagedConnection controls() {
+        return controls;
     }
 
-    @Override
-    public Duration grace() {
-        return resumption == null ? Duration.ZERO : resumption.grace();
-    }
-
-    @Override
-    public long delayNanos() {
-        return link instanceof ResumingLink resuming ? resuming.delayNanos() : 0;
-    }
-
-    @Override
-    public boolean hasMovedBulkWithin(Duration time) {
-        return acknowledgements.hasMovedBulkWithin(time);
-    }
-
-    @Override
-    public boolean wasHeardSince(long nanos) {
-        boolean was = liveness.hasAnsweredSince(nanos);
-        if (!was) {
-            onLoop(() -> liveness.pingUnlessSince(nanos));
-        }
-        return was;
-    }
-
-    @Override
-    public long sendingNanos() {
-        return writes.sendingNanos();
-    }
-
-    @Override
-    public void withdraw(Duration kept, Predicate<Movable> taker) {
-        onLoop(() -> writes.withdraw(kept, taker));
-    }
-
-    @Override
-    public Counts counts() {
-        return traffic.counts(liveness.roundTripNanos());
+    private ManagedConnection newControls() {
+        return new ConnectionControls(
+                link,
+                setup.options(),
+                writes,
+                receiveCredit,
+                liveness,
+                acknowledgements,
+                traffic,
+                resumption,
+                this::giveUp);
     }
 
     /// Breaks the link without a farewell; the peer does not learn the reason.
     void abort(CloseReason why) {
-        onLoop(() -> end(why));
-    }
-
-    @Override
-    public void onLoop(Runnable task) {
-        try {
-            link.execute(task);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("closed already", e);
-        }
+        controls.onLoop(() -> end(why));
     }
 
     @Override

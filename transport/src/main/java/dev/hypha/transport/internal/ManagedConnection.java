@@ -28,9 +28,13 @@ public interface ManagedConnection {
         int expectedBytes();
     }
 
-    /// The connection itself, or for that of another transport the nearest that its public methods offer.
+    /// The controls of a connection, or for that of another transport the nearest that its public methods offer.
     static ManagedConnection of(Connection connection) {
-        return connection instanceof ManagedConnection own ? own : new Foreign(connection);
+        return switch (connection) {
+            case FrameConnection own -> own.controls();
+            case ManagedConnection wrapper -> wrapper;
+            default -> new Foreign(connection);
+        };
     }
 
     /// Sends a frame, however much is queued.

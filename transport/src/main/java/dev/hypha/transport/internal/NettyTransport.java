@@ -56,6 +56,7 @@ public final class NettyTransport implements Transport {
     private final Runnable unwatch;
     private final Doorkeeper door;
     private volatile boolean closing;
+    private boolean ended;
     private final NettyIo io;
     private final EventLoopGroup loops;
     private final Admission admission = new Admission();
@@ -170,7 +171,8 @@ public final class NettyTransport implements Transport {
         } else if (endpoint instanceof Endpoint.Unix) {
             bootstrap.option(ChannelOption.SO_SNDBUF, UNIX_SEND_BYTES);
         }
-        ChannelFuture connected = dial(bootstrap, address, endpoint);
+        ChannelFuture connected =
+                dial(bootstrap, address, endpoint, setup.session().resumes());
         try {
             var _ = connected.await();
         } catch (InterruptedException e) {
@@ -191,15 +193,17 @@ public final class NettyTransport implements Transport {
     }
 
     /// Excludes [#refuseToDial]: Netty logs errors for a channel that meets event loops which have ended.
-    private synchronized ChannelFuture dial(Bootstrap bootstrap, SocketAddress address, Endpoint endpoint) {
-        if (closing) {
+    private synchronized ChannelFuture dial(
+            Bootstrap bootstrap, SocketAddress address, Endpoint endpoint, boolean resumes) {
+        if (resumes ? ended : closing) {
             throw new TransportException(Code.CLOSED, endpoint.toString(), "the transport is closed", null);
         }
         return bootstrap.connect(address);
     }
 
-    private synchronized void refuseToDial() {
+    private synchronized void refuseToDial(boolean evenToResume) {
         closing = true;
+        ended |= evenToResume;
     }
 
     private static String why(Throwable cause) {
@@ -343,14 +347,19 @@ public final class NettyTransport implements Transport {
     }
 
     private void end(Consumer<FrameConnection> how) {
-        refuseToDial();
+        refuseToDial(false);
         unwatch.run();
-        var _ = listeners.close().awaitUninterruptibly();
+        admission.close();
+        if (admission.resumable().isEmpty()) { // else the last frames may need another socket
+            var _ = listeners.close().awaitUninterruptibly();
+        }
         connections.forEach(how);
         long end = System.nanoTime() + options.closeTimeout().toNanos();
         while (!connections.isEmpty() && System.nanoTime() < end) {
             java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
         }
+        refuseToDial(true);
+        var _ = listeners.close().awaitUninterruptibly();
         // One with a grace would take the end of its socket for a break.
         connections.forEach(each -> each.abort(new CloseReason(CloseReason.Kind.LOCAL, "the transport is closed")));
         var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();

@@ -26,6 +26,10 @@ final class ResumableConnections {
         all.add(connection);
     }
 
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
     void remove(Resumption connection) {
         all.remove(connection);
     }

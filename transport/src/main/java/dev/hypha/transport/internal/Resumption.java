@@ -24,8 +24,10 @@ final class Resumption implements ResumingLink.Listener {
     /// A port that refuses for this long has no process behind it.
     private static final Duration REFUSING_MAX = Duration.ofMillis(500);
 
-    /// How long a connection that its node has closed waits for a socket, to deliver its last frames.
-    private static final Duration CLOSING_GRACE = Duration.ofSeconds(1);
+    /// If its node closes a connection that has waited this long, it ends at once. Others get the close timeout.
+    private static final Duration HOPELESS_AFTER = Duration.ofSeconds(1);
+
+    private static final Duration LOOK = Duration.ofSeconds(1);
 
     /// A peer that is gone this soon after a break had no time to take this node for dead.
     private static final Duration SUDDEN_MAX = Duration.ofSeconds(2);
@@ -53,7 +55,7 @@ final class Resumption implements ResumingLink.Listener {
     private long sockets;
     private boolean isDialling;
     private boolean isTimed;
-    private boolean isClosing;
+
     private boolean hasEnded;
 
     Resumption(ResumingLink link, Setup setup, PeerInfo peer, Handshake.Session session, Subject subject) {
@@ -118,7 +120,11 @@ final class Resumption implements ResumingLink.Listener {
 
     private void onLoop(Runnable task) {
         try {
-            link.execute(task);
+            link.execute(() -> {
+                if (!hasEnded) {
+                    task.run();
+                }
+            });
         } catch (RejectedExecutionException e) {
             // The transport has ended all its connections.
         }
@@ -137,7 +143,7 @@ final class Resumption implements ResumingLink.Listener {
             checkGrace();
         }
         refusingSinceNanos = null;
-        if (!setup.accepts()) {
+        if (!setup.accepts() && !hasEnded) {
             link.schedule(this::dial, begins ? Duration.ZERO : pauses.next());
         }
     }
@@ -148,10 +154,11 @@ final class Resumption implements ResumingLink.Listener {
         subject.resumed();
     }
 
-    /// Shortens the grace, because the node has closed the connection.
+    /// Called when the node has closed the connection.
     void closing() {
-        isClosing = true;
-        checkGrace();
+        if (since(interruptedNanos).compareTo(HOPELESS_AFTER) >= 0) {
+            giveUp("its node has closed it");
+        }
     }
 
     /// Looks in short steps, so that no timer keeps a closed connection in memory for the whole grace.
@@ -159,7 +166,7 @@ final class Resumption implements ResumingLink.Listener {
         if (interruption == null || hasEnded) {
             return;
         }
-        Duration left = (isClosing ? CLOSING_GRACE : grace()).minus(since(interruptedNanos));
+        Duration left = grace().minus(since(interruptedNanos));
         if (!left.isPositive()) {
             giveUp("it did not resume within the reconnect-grace of " + Durations.text(grace()));
         } else if (!isTimed) {
@@ -169,13 +176,14 @@ final class Resumption implements ResumingLink.Listener {
                         isTimed = false;
                         checkGrace();
                     },
-                    Collections.min(List.of(left, CLOSING_GRACE)));
+                    Collections.min(List.of(left, LOOK)));
         }
     }
 
     private void giveUp(String because) {
         CloseReason why = interruption;
         if (why != null && !hasEnded) {
+            hasEnded = true;
             boolean isSudden = why.kind() == CloseReason.Kind.BROKEN
                     && since(interruptedNanos).compareTo(SUDDEN_MAX) < 0;
             subject.end(new CloseReason(

@@ -1,6 +1,8 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.transport.TransportException;
+import dev.hypha.transport.TransportException.Code;
 import hypha.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -89,5 +91,14 @@ record TlsFailure(String text, Kind kind) {
     private static String shortened(String text) {
         String printable = text.replaceAll("[^\\x20-\\x7e]", "?");
         return printable.length() > TEXT_LENGTH_MAX ? printable.substring(0, TEXT_LENGTH_MAX) + "..." : printable;
+    }
+
+    TransportException asException(String endpoint, @Nullable Throwable cause) {
+        return switch (kind()) {
+            case REFUSED -> new TransportException(Code.NOT_AUTHENTICATED, endpoint, text(), cause);
+            case REFUSED_BY_PEER -> TransportException.byPeer(Code.NOT_AUTHENTICATED, endpoint, text(), cause);
+            case GONE -> new TransportException(Code.UNREACHABLE, endpoint, text(), cause);
+            case UNCLEAR -> TransportException.passing(Code.NOT_AUTHENTICATED, endpoint, text(), cause);
+        };
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
 import dev.hypha.transport.CloseReason;
+import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.Hello;
@@ -51,6 +52,20 @@ class GoldenFramesTest {
         REFUSED_FRAME(
                 FrameLayout.LANE_CONTROL,
                 out -> new Handshake.Farewell(Code.WRONG_CLUSTER, "not ours").write(out, FrameType.REFUSED)),
+        RESUMING_HELLO_FRAME(
+                FrameLayout.LANE_CONTROL,
+                out -> Handshake.write(
+                        out,
+                        FrameType.HELLO,
+                        new Handshake.Offer(
+                                1,
+                                1,
+                                Features.RESUMPTION,
+                                16 << 20,
+                                256 << 20,
+                                HELLO,
+                                new Handshake.Session(300_000, -2, 3)))),
+        ACK_FRAME(FrameLayout.LANE_CONTROL, out -> out.begin(FrameType.ACK, 0, 70_000)),
         PING_FRAME(FrameLayout.LANE_CONTROL, out -> out.begin(FrameType.PING, 0, 77)),
         PONG_FRAME(FrameLayout.LANE_CONTROL, out -> out.begin(FrameType.PONG, 0, 77)),
         CREDIT_FRAME(FrameLayout.LANE_CONTROL, out -> {

@@ -16,7 +16,15 @@ public final class Votes {
 
     private record Sides(long caller, long callee) {}
 
-    private record Vote(boolean forCallee, long nanos) {}
+    private record Vote(boolean forCallee, Answer answer, long nanos) {}
+
+    /// What a side gets.
+    public enum Answer {
+        REFUSED,
+        GRANTED,
+        /// The other side had not dialled this worker when the vote was first given, and so may have done without it.
+        GRANTED_BY_STRANGER
+    }
 
     private final Map<Sides, Vote> given = new HashMap<>();
 
@@ -36,23 +44,26 @@ public final class Votes {
     }
 
     /// Whether a worker cannot take calls over without this one.
-    public synchronized boolean knows(long incarnation, long now) {
+    private boolean knows(long incarnation, long now) {
         return connected.containsValue(incarnation)
                 || (partedNanos.containsKey(incarnation) && now - partedNanos.get(incarnation) <= KEPT_NANOS);
     }
 
-    /// Returns whether a node gets the vote.
+    /// Answers a node that asks for the vote.
     ///
     /// @param asking its incarnation
     /// @param other the incarnation of the node that it has lost
-    public synchronized boolean grant(long asking, long other, boolean isCallee, long now) {
+    public synchronized Answer grant(long asking, long other, boolean isCallee, long now) {
         given.values().removeIf(each -> now - each.nanos > KEPT_NANOS);
         Sides sides = isCallee ? new Sides(other, asking) : new Sides(asking, other);
         Vote earlier = given.get(sides);
         boolean granted = earlier == null ? given.size() < KEPT_MAX : earlier.forCallee == isCallee;
-        if (granted) {
-            given.put(sides, new Vote(isCallee, now));
+        if (!granted) {
+            return Answer.REFUSED;
         }
-        return granted;
+        Answer answer =
+                earlier != null ? earlier.answer : knows(other, now) ? Answer.GRANTED : Answer.GRANTED_BY_STRANGER;
+        given.put(sides, new Vote(isCallee, answer, now));
+        return answer;
     }
 }

@@ -146,8 +146,7 @@ final class Faults {
         if (!cluster.shape.grace().equals(Shape.AMPLE_GRACE)) {
             journal.incidents.add(victim.name, Trouble.NO_WORKER);
         }
-        cluster.network.holdInbound(id.name(), time);
-        cluster.network.holdOutbound(id.name(), time);
+        hold(id.name(), time);
         if (random.nextBoolean()) {
             reset(victim);
         }
@@ -166,6 +165,10 @@ final class Faults {
         if (isLong && cluster.shape.realMembership()) { // whose earliest verdict comes a little sooner
             journal.incidents.add(node, Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS);
         }
+        hold(node, time);
+    }
+
+    private void hold(String node, Duration time) {
         int directions = random.nextInt(3);
         if (directions != 0) {
             cluster.network.holdInbound(node, time);

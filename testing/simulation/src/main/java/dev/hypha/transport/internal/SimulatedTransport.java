@@ -69,7 +69,7 @@ public final class SimulatedTransport implements Transport {
 
     /// Whether a connection is interrupted.
     public boolean waitsForSocket() {
-        return connections.stream().anyMatch(each -> each.counts().isInterrupted());
+        return connections.stream().anyMatch(each -> each.controls().counts().isInterrupted());
     }
 
     /// Ends also the connections that would wait for their grace.
