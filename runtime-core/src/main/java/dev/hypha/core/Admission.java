@@ -98,15 +98,7 @@ final class Admission implements ExecutionHost.Admitter {
         if (running != null) {
             running.blocked();
         }
-        boolean interrupted = false;
-        while (true) {
-            try {
-                queue.awaitRoom(execution);
-                break;
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
+        boolean interrupted = queue.awaitRoom(execution);
         Entry entry = admit(execution); // first, as the lent slot may be the only room
         if (running != null) {
             running.unblocked();

@@ -130,8 +130,8 @@ final class ComputingSearch {
         void teach(RunningLoad<?> load) {
             unmeasured.forEach((function, counts) -> {
                 if (counts.computing > 0) {
-                    RunningLoad.Seen seen = new RunningLoad.Seen(counts.computing, counts.begun);
-                    load.sampleUnmeasured(function, number, nanos, seen, seenOnce.size() + seenTwice.size());
+                    long used = (long) (load.speed(seenOnce.size() + seenTwice.size()) * nanos * counts.computing);
+                    function.sampled(number, used, counts.computing, counts.begun);
                 }
             });
         }

@@ -25,9 +25,9 @@ import dev.hypha.core.internal.inspection.CoarseClock;
 import dev.hypha.core.internal.inspection.ExecutionObserver;
 import dev.hypha.core.internal.inspection.Listeners;
 import dev.hypha.core.internal.scheduling.Caller;
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Needs;
+import dev.hypha.core.internal.scheduling.QuickCalls;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.core.internal.scheduling.Usage;
 import dev.hypha.core.internal.support.Fields;
@@ -65,7 +65,7 @@ abstract class Execution
                 Runnable {
     private static final VarHandle IN_FUNCTION = Fields.handle(MethodHandles.lookup(), "inFunction", boolean.class);
 
-    private static final VarHandle QUICK_IN = Fields.handle(MethodHandles.lookup(), "quickIn", ConcurrencyLimit.class);
+    private static final VarHandle QUICK_IN = Fields.handle(MethodHandles.lookup(), "quickIn", QuickCalls.class);
 
     /// Threads of functions inherit nothing from the caller's thread, just as on another node.
     private static final ThreadFactory THREADS =
@@ -95,8 +95,8 @@ abstract class Execution
     /// Null for quick calls, which need only a slot. Written under the lock of the [NodeQueue].
     volatile @Nullable Ticket<Execution> ticket;
 
-    /// The limit that counts it as a quick call, without a turn.
-    private volatile @Nullable ConcurrencyLimit quickIn;
+    /// What counts it as a quick call, without a turn.
+    private volatile @Nullable QuickCalls quickIn;
 
     /// Written without a fence, which every call would pay for.
     private volatile boolean inFunction;
@@ -303,15 +303,15 @@ abstract class Execution
         IN_FUNCTION.setRelease(this, now);
     }
 
-    final void countAsQuick(ConcurrencyLimit limit) {
-        QUICK_IN.setRelease(this, limit);
-        limit.beginQuickCall();
+    final void countAsQuick(QuickCalls calls) {
+        QUICK_IN.setRelease(this, calls);
+        calls.begin();
     }
 
     /// Any thread of the call may be the first to wait for a child.
     final void uncountAsQuick() {
-        if (quickIn != null && QUICK_IN.getAndSet(this, null) instanceof ConcurrencyLimit limit) {
-            limit.endQuickCall();
+        if (quickIn != null && QUICK_IN.getAndSet(this, null) instanceof QuickCalls calls) {
+            calls.end();
         }
     }
 
@@ -399,10 +399,10 @@ abstract class Execution
         return Optional.ofNullable(ticket);
     }
 
-    /// Its place within the limit of its function; null for quick calls.
-    final ConcurrencyLimit.@Nullable Turn turn() {
+    /// Whether it has a place within the limit of its function, which quick calls do not need.
+    final boolean hasTurn() {
         @Nullable Ticket<Execution> held = ticket;
-        return held != null ? held.turn() : null;
+        return held != null && held.hasTurn();
     }
 
     /// Its use of processors; null if that is not measured.

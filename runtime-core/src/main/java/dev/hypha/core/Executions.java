@@ -77,7 +77,7 @@ final class Executions {
                         options.queueLength(),
                         processors.count(),
                         NodeAmounts.addedTo(resources)),
-                new QueueEffects(node, this, listener),
+                new QueueEffects(this, listener),
                 processors.readings,
                 processors::afterChange);
         this.evictions = new Evictions(node, this::all);

@@ -57,7 +57,7 @@ final class FullHeap {
         Map<String, Integer> limits = new TreeMap<>();
         functions.forEach((function, calls) -> limits.put(
                 calls.getFirst().function().name(),
-                all.heapWasFull(function, calls.size(), function.equals(failed.profile()), now)));
+                all.watch(function, now).limit.halve(calls.size(), function.equals(failed.profile()), now)));
         running.forEach(each -> each.ticketWhileInFunction().ifPresent(ticket -> all.grant(ticket, now)));
         if (now - silentUntilNanos >= 0) {
             silentUntilNanos = now + WARNING_PAUSE_NANOS;

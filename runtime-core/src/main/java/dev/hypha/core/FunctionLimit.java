@@ -27,7 +27,7 @@ public record FunctionLimit(String function, int calls, String reason, int waiti
         for (CallQueue.Backlog<Execution> each : queue.read(CallQueue::backlogs)) {
             Execution first = each.first();
             first.profile()
-                    .limit()
+                    .limit
                     .current()
                     .filter(_ -> each.obstacle() == Obstacle.FUNCTION_LIMIT)
                     .ifPresent(limit -> limits.merge(

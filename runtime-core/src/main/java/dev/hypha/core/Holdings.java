@@ -35,7 +35,7 @@ final class Holdings {
         NodeQueue queue = executions.queue();
         add("slots", queue.slots().taken());
         add("calls that wait", queue.waiting());
-        add("resources", queue.read(it -> it.resources().inUse()));
+        add("resources", queue.read(it -> it.resources.inUse()));
         add("processors", queue.read(CallQueue::isIdle) ? 0 : 1);
         add("bytes of memory", executions.memory().held());
         add("running keys", executions.keys().running());

@@ -111,7 +111,7 @@ final class LibraryBridge implements NodeBridge {
 
     @Override
     public void slowStart(boolean enabled) {
-        parts.executions().queue().change((queue, _) -> queue.limits().slowStart(enabled));
+        parts.executions().queue().change((queue, _) -> queue.limits.slowStart(enabled));
     }
 
     @Override

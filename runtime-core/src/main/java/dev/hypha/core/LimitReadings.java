@@ -2,11 +2,11 @@ package dev.hypha.core;
 
 import dev.hypha.core.internal.bridge.Heap;
 import dev.hypha.core.internal.callee.ChildPrograms;
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.ProgramLoad;
 import dev.hypha.core.internal.scheduling.ProgramOwners;
 import dev.hypha.core.internal.scheduling.Readings;
+import dev.hypha.core.internal.scheduling.Ticket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -155,7 +155,7 @@ final class LimitReadings implements Readings {
     private List<Execution> running(Predicate<FunctionProfile> functions) {
         List<Execution> calls = new ArrayList<>();
         executions.forEachAdmitted(call -> {
-            if (call.turn() != null && call.isInFunction() && functions.test(call.profile())) {
+            if (call.hasTurn() && call.isInFunction() && functions.test(call.profile())) {
                 calls.add(call);
             }
         });
@@ -165,9 +165,9 @@ final class LimitReadings implements Readings {
     private static List<Execution> newestFirst(List<Execution> calls) {
         Map<Execution, Long> began = new HashMap<>();
         for (Execution each : calls) {
-            ConcurrencyLimit.@Nullable Turn turn = each.turn();
-            if (turn != null) {
-                began.put(each, turn.beganNanos());
+            @Nullable Ticket<Execution> ticket = each.ticket;
+            if (ticket != null && ticket.hasTurn()) {
+                began.put(each, ticket.beganNanos());
             }
         }
         return began.entrySet().stream()

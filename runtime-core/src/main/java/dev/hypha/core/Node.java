@@ -123,7 +123,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         timers.everyMillis(SuspectCalls.PERIOD_MILLIS, routing.suspects()::look);
         timers.everyMillis(ThreadLocalWatch.PERIOD_MILLIS, new ThreadLocalWatch(node.id(), executions)::look);
         Carriers.retain();
-        timers.everyMillis(ResourceWatch.PERIOD_MILLIS, new ResourceWatch(node.id(), executions.queue())::look);
+        timers.everyMillis(ResourceWatch.PERIOD_MILLIS, new ResourceWatch(executions.queue())::look);
         @Nullable Listeners listeners = node.base.events().listeners();
         if (listeners != null) {
             listeners.started(node.gauges);

@@ -103,7 +103,7 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public List<Limit> limits() {
-        return parts.executions().queue().read(queue -> queue.limits().readings());
+        return parts.executions().queue().read(queue -> queue.limits.readings());
     }
 
     @Override

@@ -36,10 +36,10 @@ final class NodeQueue implements ExecutionHost.Grants {
 
     final Caller own = new Caller(this, Caller.Kind.OWN);
     final Caller store = new Caller(this, Caller.Kind.STORE);
+    final QueueEffects effects;
 
     private final CallQueue<Execution> queue;
     private final Slots slots;
-    private final QueueEffects effects;
     private final Runnable advancing;
     private final Object room = new Object();
     private volatile boolean someoneWaitsForRoom;
@@ -54,7 +54,7 @@ final class NodeQueue implements ExecutionHost.Grants {
             Consumer<CallQueue<Execution>> afterChange) {
         this.effects = effects;
         this.queue = new CallQueue<>(capacity, effects, readings, this::isReady);
-        this.slots = queue.slots();
+        this.slots = queue.slots;
         this.advancing = () -> {
             queue.advance(System.nanoTime());
             waiting = queue.waiting();
@@ -93,12 +93,6 @@ final class NodeQueue implements ExecutionHost.Grants {
             ErrorGuard.untilMemory(advancing);
         }
         perform();
-    }
-
-    /// Called every tick.
-    void flushReports() {
-        effects.tick();
-        effects.perform();
     }
 
     private void perform() {
@@ -183,15 +177,21 @@ final class NodeQueue implements ExecutionHost.Grants {
         return true;
     }
 
-    /// Waits until the queue has room, or the call must stop.
-    void awaitRoom(Execution call) throws InterruptedException {
+    /// Waits until the queue has room, or the call must stop. Returns whether the thread was interrupted.
+    boolean awaitRoom(Execution call) {
+        boolean interrupted = false;
         synchronized (room) {
-            for (someoneWaitsForRoom = true;
-                    read(CallQueue::isFull) && !call.isStopping();
-                    someoneWaitsForRoom = true) {
-                room.wait(ROOM_LOOK_MILLIS);
+            someoneWaitsForRoom = true;
+            while (read(CallQueue::isFull) && !call.isStopping()) {
+                try {
+                    room.wait(ROOM_LOOK_MILLIS);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+                someoneWaitsForRoom = true;
             }
         }
+        return interrupted;
     }
 
     // ---- when it has begun. These need no memory, because its function may have filled the heap.
@@ -199,9 +199,9 @@ final class NodeQueue implements ExecutionHost.Grants {
     /// Passes the turn of a call on, because it waits for other calls or is abandoned.
     void endTurn(Execution call) {
         @Nullable Ticket<Execution> ticket = call.ticket;
-        if (ticket != null && ticket.turn() != null) {
+        if (ticket != null && ticket.hasTurn()) {
             synchronized (this) {
-                queue.limits().endTurn(ticket, System.nanoTime());
+                ticket.endTurn(System.nanoTime());
             }
             advance();
         }
@@ -287,12 +287,11 @@ final class NodeQueue implements ExecutionHost.Grants {
 
     /// Whether a new call would find a slot and its resources.
     boolean hasRoom(Map<String, Long> resources) {
-        return slots.free() > 0
-                && (resources.isEmpty() || read(_ -> queue.resources().fit(resources)));
+        return slots.free() > 0 && (resources.isEmpty() || read(_ -> queue.resources.fit(resources)));
     }
 
     /// Returns a resource of which the node has less in total.
     Optional<String> missing(Map<String, Long> resources) {
-        return resources.isEmpty() ? Optional.empty() : queue.resources().missing(resources);
+        return resources.isEmpty() ? Optional.empty() : queue.resources.missing(resources);
     }
 }

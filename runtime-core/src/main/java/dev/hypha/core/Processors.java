@@ -4,13 +4,12 @@ import dev.hypha.core.internal.scheduling.CallQueue;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Needs;
 import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.core.internal.scheduling.Usage;
 import dev.hypha.spi.internal.ErrorGuard;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
 
 /// Watches how the calls of a node use its processors and its heap, and tells its [NodeQueue] and the [Carriers].
 /// Thread-safe.
@@ -51,7 +50,7 @@ final class Processors implements ExecutionHost.LoadListener {
 
     /// Called under the lock of the queue.
     void afterChange(CallQueue<Execution> queue) {
-        int now = closed ? 0 : queue.processors().computingOnCarriers();
+        int now = closed ? 0 : queue.processors.computingOnCarriers();
         if (now != computing) {
             int needed = Math.min(
                     now, CARRIERS_PER_PROCESSOR_MAX * count + stuck.abandoned().size());
@@ -69,14 +68,15 @@ final class Processors implements ExecutionHost.LoadListener {
     @Override
     public void abandoned(Execution call) {
         queue().endTurn(call);
-        queue().change((queue, now) -> watch(queue, call, now, now).ifPresent(queue.processors()::abandon));
+        queue().change((queue, now) ->
+                watch(queue, call, now, now).map(Ticket::usage).ifPresent(Usage::abandon));
     }
 
     /// Lets the queue sample a call, if its function still runs.
     private static Optional<Ticket<Execution>> watch(CallQueue<Execution> queue, Execution call, long since, long now) {
         Optional<Ticket<Execution>> ticket = call.ticketWhileInFunction();
-        ticket.ifPresent(it -> queue.processors()
-                .watch(it, now - TimeUnit.MILLISECONDS.toNanos(call.runMillis()), call.seenWaiting, since));
+        ticket.ifPresent(it -> queue.processors.watch(
+                it, now - TimeUnit.MILLISECONDS.toNanos(call.runMillis()), call.seenWaiting, since));
         return ticket;
     }
 
@@ -97,7 +97,7 @@ final class Processors implements ExecutionHost.LoadListener {
         if (!failed.sawFullHeap) {
             ErrorGuard.untilMemory(failed.host.pools()::heapWasFull);
         }
-        queue().change((queue, now) -> heap.halve(failed, queue.limits(), now));
+        queue().change((queue, now) -> heap.halve(failed, queue.limits, now));
     }
 
     void close() {
@@ -113,19 +113,19 @@ final class Processors implements ExecutionHost.LoadListener {
             return;
         }
         queue().change((queue, now) -> {
-            found.teach(queue.processors());
+            found.teach(queue.processors);
             found.toWatch().forEach(each -> watch(queue, each, now - found.nanos(), now));
             queue.tick(Sampling::activity, !queue().holdsOthers(), now);
         });
-        queue().flushReports();
-        readings.refresh(queue().read(queue -> queue.limits().mayGrow()));
-        stuck.look(queue().read(queue -> queue.processors().abandoned()));
+        queue().effects.tick();
+        readings.refresh(queue().read(queue -> queue.limits.mayGrow()));
+        stuck.look(queue().read(queue -> queue.processors.abandoned()));
     }
 
     private void sampleEarly() {
         queue().change((queue, now) -> {
             isSampleScheduled = false;
-            queue.processors().sample(Sampling::activity, now);
+            queue.processors.sample(Sampling::activity, now);
         });
     }
 
@@ -137,16 +137,7 @@ final class Processors implements ExecutionHost.LoadListener {
 
     /// The number of calls that compute for long enough to be noticed, without abandoned ones.
     int computing() {
-        return queue().read(queue -> Math.max(
-                0,
-                queue.processors().computing() - queue.processors().abandoned().size()));
-    }
-
-    /// The estimated processor time of the waiting calls.
-    ///
-    /// @param atCallers how many more calls of the same function wait at their callers
-    Duration waitingWork(ToLongFunction<Execution> atCallers) {
-        return Duration.ofNanos(queue().read(queue -> queue.waitingWork(System.nanoTime(), atCallers)));
+        return queue().read(queue -> queue.processors.computing());
     }
 
     /// The abandoned calls that still compute.

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.NodeId;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
@@ -25,7 +24,6 @@ final class QueueEffects implements Effects<Execution> {
     /// Further reports wait for the next tick, so that those of a batch become ranges.
     private static final int PROMPT_REPORTS_PER_TICK = 16;
 
-    private final NodeId node;
     private final Executions executions;
     private final Executions.Listener listener;
     private final Queue<Runnable> due = new ConcurrentLinkedQueue<>();
@@ -39,8 +37,7 @@ final class QueueEffects implements Effects<Execution> {
     private boolean isFlushDue;
     private final Runnable flushing = this::flush;
 
-    QueueEffects(NodeId node, Executions executions, Executions.Listener listener) {
-        this.node = node;
+    QueueEffects(Executions executions, Executions.Listener listener) {
         this.executions = executions;
         this.listener = listener;
     }
@@ -57,7 +54,7 @@ final class QueueEffects implements Effects<Execution> {
             call.state().hold(CalleeState.RESOURCES);
         }
         call.state().hold(call.ungated ? 0 : CalleeState.SLOT);
-        if (ticket != null && !ticket.hasResources() && ticket.turn() == null && ticket.usage() == null) {
+        if (ticket != null && !ticket.hasResources() && !ticket.hasTurn() && ticket.usage() == null) {
             call.ticket = null; // it has only waited for a slot, and ends like any quick call
         }
         call.state().leave(Wait.QUEUE);
@@ -98,12 +95,13 @@ final class QueueEffects implements Effects<Execution> {
         isFlushDue = false;
     }
 
-    /// Lets the reports be written that have waited for a tick.
+    /// Writes the reports that have waited for a tick.
     void tick() {
         due.add(() -> {
             reports = 0;
             isFlushDue = true;
         });
+        perform();
     }
 
     @Override
@@ -123,7 +121,7 @@ final class QueueEffects implements Effects<Execution> {
         due.add(() -> LOG.warn(
                 "HYP-RUN-022 node {} has held calls of {} back for seconds, and runs {} at once: {}. If more should run,"
                         + " declare their number with maxPerNode, or set slow-start: false",
-                node,
+                call.node(),
                 call.function().name(),
                 limit.calls(),
                 limit.reason()));
@@ -139,7 +137,6 @@ final class QueueEffects implements Effects<Execution> {
                 if (isFlushDue || (!unflushed.isEmpty() && reports <= PROMPT_REPORTS_PER_TICK)) {
                     perform(flushing);
                 }
-
             } finally {
                 performing.set(false);
             }

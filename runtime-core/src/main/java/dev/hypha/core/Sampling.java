@@ -21,10 +21,10 @@ final class Sampling {
         if (held != null) {
             held.begins(System.nanoTime());
         }
-        if (call.turn() == null && !call.ungated) {
+        if (!call.hasTurn() && !call.ungated) {
             FunctionProfile function = call.profile();
-            if (!function.isBackground() && function.limit().countsQuickCall(call.sequence())) {
-                call.countAsQuick(function.limit());
+            if (!function.isBackground() && function.quick.counts(call.sequence())) {
+                call.countAsQuick(function.quick);
             }
         }
         call.inFunction(true);
@@ -48,12 +48,12 @@ final class Sampling {
     /// Called when the function has ended, or waits for other calls. From then on it does not count for its limit.
     static void endsOwnWork(Execution call) {
         call.uncountAsQuick();
-        if (call.turn() == null
+        if (!call.hasTurn()
                 && !call.ungated
                 && !call.hasEndedOwnWork
                 && call.runMillis() >= SLOW_MILLIS
                 && !call.profile().isBackground()) {
-            call.profile().limit().applyAgain();
+            call.profile().quick.limitAgain();
         }
         call.hasEndedOwnWork = true;
     }

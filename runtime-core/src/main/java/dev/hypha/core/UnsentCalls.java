@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,10 +47,9 @@ final class UnsentCalls {
                 .unsent()
                 .forEach(report -> report.forEach((function, calls) -> atCallers.merge(function, calls, Long::sum)));
         // Each number is taken once, although two versions of a unit may have the function.
-        return executions
-                .processors()
-                .waitingWork(call -> Objects.requireNonNullElse(
-                        atCallers.remove(call.function().id()), 0L));
+        ToLongFunction<Execution> take = call ->
+                Objects.requireNonNullElse(atCallers.remove(call.function().id()), 0L);
+        return Duration.ofNanos(executions.queue().read(it -> it.waitingWork(System.nanoTime(), take)));
     }
 
     void tick() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ final class Waiting {
                 "it waits for other calls of its function"
                         + execution
                                 .profile()
-                                .limit()
+                                .limit
                                 .current()
                                 .map(limit ->
                                         ", of which the node runs " + limit.calls() + " at once: " + limit.reason())
@@ -75,7 +76,7 @@ final class Waiting {
 
     private String processor() {
         int abandoned = processors.abandoned().size();
-        long workMillis = processors.waitingWork(_ -> 0).toMillis();
+        long workMillis = TimeUnit.NANOSECONDS.toMillis(queue.read(it -> it.waitingWork(System.nanoTime(), _ -> 0)));
         return "it waits for a processor: the node has " + processors.count() + ", with "
                 + calls(processors.computing()) + " computing"
                 + (abandoned == 0 ? "" : ", " + abandoned + " abandoned but still computing,") + " and "
@@ -92,12 +93,8 @@ final class Waiting {
         wanted.remove(NeedResources.PROCESSORS);
         return wanted.entrySet().stream()
                         .map(each -> NeedResources.text(each.getKey(), each.getValue())
-                                + free(
-                                        each.getKey(),
-                                        queue.read(it -> it.resources().free(each.getKey())))
-                                + holders(
-                                        execution,
-                                        queue.read(it -> it.resources().holders(each.getKey()))))
+                                + free(each.getKey(), queue.read(it -> it.resources.free(each.getKey())))
+                                + holders(execution, queue.read(it -> it.resources.holders(each.getKey()))))
                         .collect(Collectors.joining("; "))
                 + "; calls that came before it, or have a higher priority, get them first";
     }

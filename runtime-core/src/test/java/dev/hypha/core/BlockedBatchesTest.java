@@ -8,6 +8,7 @@ import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.internal.scheduling.CallQueue;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Readings;
 import dev.hypha.spi.NeedResources;
@@ -37,7 +38,13 @@ class BlockedBatchesTest {
     @DistributedFunction
     static void blocks(boolean sharesLatch) throws InterruptedException {
         Execution call = Execution.currentOrNull();
-        LIMITED.compareAndSet(false, call.turn() != null && call.profile().hasWaiting());
+        NodeQueue queue = (NodeQueue) call.host.grants();
+        LIMITED.compareAndSet(
+                false,
+                call.hasTurn()
+                        && queue.read(CallQueue::waitingCalls).stream()
+                                .map(Execution::profile)
+                                .anyMatch(call.profile()::equals));
         BEGUN.incrementAndGet();
         (sharesLatch ? shared : new CountDownLatch(1)).await();
     }

@@ -11,8 +11,10 @@ import dev.hypha.Outcome;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.scheduling.CallQueue;
 import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.core.internal.scheduling.QuickCalls;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.testkit.internal.Await;
@@ -101,15 +103,15 @@ class ChangingBatchesTest {
 
     @Test
     void aBatchThatSkipsItsFirstInputsGetsItsLimitBack() throws InterruptedException {
-        ConcurrencyLimit limit = profile(ChangingBatchesTestCalls.CONVERTS).limit();
-        while (limit.applies()) {
+        QuickCalls quick = profile(ChangingBatchesTestCalls.CONVERTS).quick;
+        while (quick.needTurns()) {
             node.spawn(ChangingBatchesTestCalls.converts(true)).join();
         }
 
         spawn(20, ChangingBatchesTestCalls.converts(false));
         Await.until(() -> BEGUN.get() == 20);
 
-        assertTrue(limit.applies(), "although no slow call has ended");
+        assertTrue(quick.needTurns(), "although no slow call has ended");
     }
 
     @Test
@@ -155,7 +157,7 @@ class ChangingBatchesTest {
     @Tag("process")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has the parents and states of processes in /proc")
     void programsThatWaitPassThoseOfAnotherFunctionThatCompute(boolean onExit) {
-        ConcurrencyLimit limit = profile(ChangingBatchesTestCalls.COMPRESSES).limit();
+        ConcurrencyLimit limit = profile(ChangingBatchesTestCalls.COMPRESSES).limit;
         spawn(10, ChangingBatchesTestCalls.compresses(onExit));
         Await.until(() -> limit.reached()
                 .filter(it -> it.reason().contains("their programs use all processors"))
@@ -164,6 +166,8 @@ class ChangingBatchesTest {
         spawn(30, ChangingBatchesTestCalls.fetches());
 
         Await.until(() -> BEGUN.get() == 30);
-        assertTrue(profile(ChangingBatchesTestCalls.COMPRESSES).hasWaiting());
+        assertTrue(node.parts().executions().queue().read(CallQueue::waitingCalls).stream()
+                .map(Execution::profile)
+                .anyMatch(profile(ChangingBatchesTestCalls.COMPRESSES)::equals));
     }
 }

@@ -65,22 +65,15 @@ public final class Balancer<N, C> {
 
     private record Key<N>(N node, Object kind, int priority, boolean isFull) {}
 
-    private final class Backlog {
-        final Key<N> key;
-        final SequencedSet<C> calls = new LinkedHashSet<>();
-
-        Backlog(Key<N> key) {
-            this.key = key;
-        }
-
+    private record Backlog<N, C>(Key<N> key, SequencedSet<C> calls) {
         Move<N, C> firstTo(N to) {
             return new Move<>(calls.getFirst(), key.node, to, key.isFull);
         }
     }
 
     private final Map<N, NodeState> states = new HashMap<>();
-    private final SequencedMap<Key<N>, Backlog> backlogs = new LinkedHashMap<>();
-    private final Map<C, Backlog> waiting = new HashMap<>();
+    private final SequencedMap<Key<N>, Backlog<N, C>> backlogs = new LinkedHashMap<>();
+    private final Map<C, Backlog<N, C>> waiting = new HashMap<>();
 
     /// The last call of each move, until it has come back. Only then does the load of its new node show it.
     private final Map<C, NodeState> returning = new HashMap<>();
@@ -119,7 +112,8 @@ public final class Balancer<N, C> {
     /// @param kind is equal for calls that may go to the same nodes
     public void add(C call, N node, Object kind, int priority, boolean isFull) {
         remove(call);
-        Backlog backlog = backlogs.computeIfAbsent(new Key<>(node, kind, priority, isFull), Backlog::new);
+        Key<N> key = new Key<>(node, kind, priority, isFull);
+        Backlog<N, C> backlog = backlogs.computeIfAbsent(key, _ -> new Backlog<>(key, new LinkedHashSet<>()));
         waiting.put(call, backlog);
         backlog.calls.add(call);
     }
@@ -130,7 +124,7 @@ public final class Balancer<N, C> {
         if (awaiting != null) {
             awaiting.returning--;
         }
-        @Nullable Backlog backlog = waiting.remove(call);
+        @Nullable Backlog<N, C> backlog = waiting.remove(call);
         if (backlog != null && backlog.calls.remove(call) && backlog.calls.isEmpty()) {
             backlogs.remove(backlog.key);
         }
@@ -157,7 +151,7 @@ public final class Balancer<N, C> {
         targets.sort(Comparator.comparingDouble(Target::load));
         double share = (double) waiting.size() / Math.max(1, processors);
         List<Move<N, C>> moves = new ArrayList<>();
-        List<Backlog> sources = sources();
+        List<Backlog<N, C>> sources = sources();
         targets.forEach(each -> moves.addAll(plan(nodes, sources, each.node, share, now)));
         return moves;
     }
@@ -167,8 +161,8 @@ public final class Balancer<N, C> {
         return isBusy(to) ? List.of() : plan(nodes, sources(), to, waiting.size(), now);
     }
 
-    private List<Backlog> sources() {
-        List<Backlog> some =
+    private List<Backlog<N, C>> sources() {
+        List<Backlog<N, C>> some =
                 backlogs.values().stream().limit(BACKLOGS_MAX + states.size()).toList();
         if (some.size() < backlogs.size()) {
             some.forEach(each -> backlogs.putLast(each.key, each));
@@ -177,13 +171,13 @@ public final class Balancer<N, C> {
     }
 
     /// @param share the most calls for each of its processors, so that enough are left for the other idle nodes
-    private List<Move<N, C>> plan(Nodes<N, C> nodes, List<Backlog> sources, N to, double share, long now) {
+    private List<Move<N, C>> plan(Nodes<N, C> nodes, List<Backlog<N, C>> sources, N to, double share, long now) {
         NodeState state = state(to);
         int processors = nodes.processors(to);
         boolean isIdle = state.reportedIdle || (state.returning == 0 && nodes.load(to) < processors);
         long pause = state.reportedIdle || !state.hasReceived ? Long.MAX_VALUE : now - state.receivedNanos;
         @Nullable
-        Backlog from = pause < (state.returning > 0 ? REPORT_NANOS : ARRIVAL_NANOS)
+        Backlog<N, C> from = pause < (state.returning > 0 ? REPORT_NANOS : ARRIVAL_NANOS)
                 ? null
                 : longest(nodes, sources, to, !isIdle && pause < REPORT_NANOS);
         if (from == null) {
@@ -213,10 +207,10 @@ public final class Balancer<N, C> {
     }
 
     /// The backlog of the highest priority with the most calls for each processor, of those that may go to a node.
-    private @Nullable Backlog longest(Nodes<N, C> nodes, List<Backlog> sources, N to, boolean onlyFull) {
-        @Nullable Backlog best = null;
+    private @Nullable Backlog<N, C> longest(Nodes<N, C> nodes, List<Backlog<N, C>> sources, N to, boolean onlyFull) {
+        @Nullable Backlog<N, C> best = null;
         double bestLength = 0;
-        for (Backlog each : sources) {
+        for (Backlog<N, C> each : sources) {
             double length = (double) each.calls.size() / nodes.processors(each.key.node);
             boolean isBetter = best == null
                     || each.key.priority > best.key.priority

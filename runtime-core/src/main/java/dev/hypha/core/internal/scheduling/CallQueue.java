@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.scheduling;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +32,13 @@ public final class CallQueue<C> {
     /// @param length how many calls may wait for a slot, and how many for resources
     public record Capacity(int slots, int length, int processors, Map<String, Long> resources) {}
 
+    public final Slots slots;
+    public final Resources<C> resources;
+    public final RunningLoad<C> processors;
+    public final FunctionLimits<C> limits;
     private final int length;
     private final Effects<C> effects;
     private final Predicate<C> isReady;
-    private final Slots slots;
-    private final Resources<C> resources;
-    private final RunningLoad<C> processors;
-    private final FunctionLimits<C> limits;
     private final Offers offers;
     private final Consents<C> consents;
     private final Stalls<C> stalls;
@@ -136,7 +137,7 @@ public final class CallQueue<C> {
                 && ticket.line != null
                 && ticket.line.size() > 2 * processors.shortCallsIn(Consents.AHEAD_MIN_NANOS, ticket.function);
         processors.leave(ticket, now);
-        limits.endTurn(ticket, now);
+        ticket.endTurn(now);
         processTurns.ended(ticket, now);
         return manyFollow;
     }
@@ -183,7 +184,8 @@ public final class CallQueue<C> {
         boolean isSlotWanted = false;
         long slotsClaimed = 0;
         for (Line<C> line : inOrder) {
-            Ticket<C> next = limits.nextOf(line, Math.min(slots.free(), resources.roomFor(line.first())), now);
+            long free = Math.min(slots.free(), resources.roomFor(line.first()));
+            Ticket<C> next = line.key.function().turns.nextOf(line, free, now);
             @Nullable Obstacle obstacle = tryChoose(next, isProcessorClaimed, slotsClaimed, now);
             if (obstacle == null) {
                 return true;
@@ -293,22 +295,6 @@ public final class CallQueue<C> {
 
     // ---- reading
 
-    public Slots slots() {
-        return slots;
-    }
-
-    public Resources<C> resources() {
-        return resources;
-    }
-
-    public RunningLoad<C> processors() {
-        return processors;
-    }
-
-    public FunctionLimits<C> limits() {
-        return limits;
-    }
-
     /// Whether the passing of time would change nothing.
     public boolean isIdle() {
         return lines.size() == 0 && granted.isEmpty() && processors.isIdle() && limits.isIdle() && offers.isEmpty();
@@ -325,11 +311,8 @@ public final class CallQueue<C> {
                         each.obstacle == Obstacle.PROCESSOR && !each.first().isShort())
                 > 0;
         int reserved = !resources.fit(needs.resources()) ? 0 : needs.reserves() ? 1 : Integer.MAX_VALUE;
-        return Math.min(
-                Math.min(slots.free(), reserved),
-                Math.min(
-                        limits.room(function, needs),
-                        processors.roomToPull(function, needs.processors(), isClaimed, now)));
+        int room = Math.min(Math.min(slots.free(), reserved), limits.room(function, needs));
+        return Math.min(room, processors.roomToPull(function, needs.processors(), isClaimed, now));
     }
 
     /// What a call waits for; empty if it has left the queue.
@@ -355,6 +338,10 @@ public final class CallQueue<C> {
                 .flatMap(each -> each.tickets.stream())
                 .map(each -> each.call)
                 .toList();
+    }
+
+    public Collection<Resources.Standstill<C>> standstills(Predicate<C> isBlocked) {
+        return resources.standstills(lines.inOrder(), isBlocked).values();
     }
 
     /// The waiting calls of one line.

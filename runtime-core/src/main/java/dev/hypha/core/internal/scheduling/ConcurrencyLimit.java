@@ -1,195 +1,395 @@
 package dev.hypha.core.internal.scheduling;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import java.util.Optional;
 
-/// Gives turns to as many calls of one function as its [LimitEstimate] allows on a node. It does not apply to a
-/// function whose calls are [quick][QuickCalls]. Thread-safe.
+/// Finds how many calls of a function get a turn on a node. The number begins at that of the processors, and grows
+/// while that pays, like the window of TCP. `docs/queue-internals.md` has the table of the rules.
+///
+/// Its monitor is for the threads that lack the queue's lock: those of calls that begin, and those that read.
 public final class ConcurrencyLimit {
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
-    private final QuickCalls quick = new QuickCalls();
-    private final Probes probes = new Probes();
-    final LimitEstimate estimate;
-    private volatile boolean applies;
-    private volatile boolean isWatched;
+    /// Calls that download something show only after this time what they need.
+    private static final long CAUTION_NANOS = MILLISECONDS.toNanos(500);
 
-    /// @param pooled whether the calls run on pooled threads
-    ConcurrencyLimit(boolean applies, boolean pooled) {
-        this.applies = applies;
-        this.estimate = new LimitEstimate(pooled);
+    /// Calls that arrive with this gap, and find at most so many waiting, are no batch.
+    private static final long STEADY_NANOS = MILLISECONDS.toNanos(2);
+
+    /// The same while nothing is known of a function: a loop that reads a file for each call is quicker.
+    private static final long FIRST_STEADY_NANOS = MILLISECONDS.toNanos(50);
+
+    private static final int STEADY_WAITING_MAX = 4;
+
+    /// A further pooled thread builds and keeps its own values, so it must gain this part of the processors.
+    private static final double POOLED_IDLE_MIN = 0.1;
+
+    /// Calls have shown that they take memory if the heap would not hold so many times as many.
+    private static final int NOTICED_GROWTH = 16;
+
+    private static final int AVERAGED_TICKS = 16;
+    private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
+    private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
+    private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
+
+    private final FunctionProfile function;
+    private final Deadlines deadlines = new Deadlines();
+    private HeapShare heap;
+    private CallTimes times = new CallTimes();
+
+    boolean isWatched;
+    private int processors;
+    private int calls;
+    private LimitReason reason = LimitReason.GROWS;
+
+    private boolean hasPrograms;
+    volatile boolean hadFullHeap;
+    private boolean gotError;
+
+    private int running;
+    private int begun;
+    private boolean hasEnds;
+    private int escapes;
+
+    /// How many more calls start beyond the limit, because those that run seem to wait for them.
+    private int toMeet;
+
+    private boolean isMeeting;
+
+    /// The part of the processors that the calls have recently left unused at the limit.
+    private double idleShare;
+
+    // Since the last adjustment.
+    private int peak;
+    private boolean hadArrivals;
+    private boolean hadProcessor;
+    private boolean computed;
+
+    private long lastTickNanos;
+    private long lastAdjustmentNanos;
+    private long lastRaiseNanos;
+    private long lastReachedNanos;
+    private long lastRenewalNanos;
+    private long piledUpNanos;
+    private long lastSteadyStepNanos;
+    private long lastArrivalNanos;
+    private long lastProgressNanos;
+    private long silentSinceNanos;
+
+    ConcurrencyLimit(FunctionProfile function) {
+        this.function = function;
+        this.heap = new HeapShare(function.isPooled);
     }
 
-    /// Whether calls need a [Turn].
-    public boolean applies() {
-        return applies;
-    }
+    // ---- the events of a call
 
-    /// Lets the limit apply again, because a call was not quick.
-    public synchronized void applyAgain() {
-        applies = true;
-        quick.wasSlow();
-    }
-
-    /// Whether a call without a turn must be counted, by its number at its caller.
-    public boolean countsQuickCall(long sequence) {
-        return !applies && quick.counts(sequence);
-    }
-
-    /// Counts such a call until [#endQuickCall].
-    public void beginQuickCall() {
-        if (quick.begin()) {
-            applyToPile();
+    /// @param isNew whether the call has not waited
+    synchronized void granted(boolean isNew, long now) {
+        running++;
+        toMeet = Math.max(0, toMeet - 1);
+        hadArrivals |= isNew;
+        lastArrivalNanos = isNew ? now : lastArrivalNanos;
+        if (running > calls && isSteady(now)) {
+            calls++;
+            lastSteadyStepNanos = now;
         }
     }
 
-    public void endQuickCall() {
-        quick.end();
-    }
-
-    private synchronized void applyToPile() {
-        if (!applies) {
-            applies = true;
-            quick.piledUp();
-            estimate.forgetTimes();
+    synchronized void began(Ticket<?> ticket, long now) {
+        if (ticket.turn != Turns.Place.LATE && ticket.hasTurn() && ticket.beside == 0) {
+            silentSinceNanos = begun == 0 ? now : silentSinceNanos;
+            peak = Math.max(peak, ++begun);
+            ticket.beside = begun;
+            ticket.beganNanos = now;
         }
     }
 
-    // ---- calls
-
-    /// The place of one call within the limit.
-    public final class Turn {
-        private final Probes.Place place;
-        private int beside;
-        private boolean hasBegun;
-        private boolean isOver;
-        private long began;
-
-        private Turn(Probes.Place place) {
-            this.place = place;
+    /// Returns for how long the call has run; 0 if it gives its turn back before it began.
+    synchronized long ended(Ticket<?> ticket, long now) {
+        running--;
+        if (ticket.beside == 0) {
+            return 0;
         }
-
-        /// Records that the function begins.
-        void begin(long now) {
-            synchronized (ConcurrencyLimit.this) {
-                if (!isOver && !hasBegun && place != Probes.Place.LATE) {
-                    hasBegun = true;
-                    began = now;
-                    beside = estimate.began(now);
-                }
-            }
+        long nanos = now - ticket.beganNanos;
+        begun--;
+        deadlines.ended(ticket, times.hasQueued());
+        times.add(nanos, ticket.beside, calls);
+        ticket.beganNanos = ticket.beside = 0;
+        function.quick.endedWithTurn(nanos, begun, processors);
+        toMeet = 0;
+        isMeeting &= !hasRoom();
+        hasEnds = true;
+        escapes = 0;
+        lastProgressNanos = silentSinceNanos = now;
+        if (times.hasQueued()) { // so that the next batch does not begin with the overshoot of this one
+            calls = Math.min(calls, Math.max(times.supported(), Math.max(processors, 2 * (running + 1))));
         }
-
-        public long beganNanos() {
-            synchronized (ConcurrencyLimit.this) {
-                return began;
-            }
-        }
-
-        void end(long urgency, long now) {
-            synchronized (ConcurrencyLimit.this) {
-                isOver = true;
-                probes.ended(place, hasBegun ? now - began : 0);
-                if (hasBegun) {
-                    estimate.ended(now - began, beside, urgency, now);
-                    if (quick.areQuick(now - began, estimate.begun(), estimate.processors()) && !hadFullHeap()) {
-                        applies = false;
-                    }
-                } else if (place != Probes.Place.LATE) {
-                    estimate.withdrawn();
-                }
-            }
-        }
+        return nanos;
     }
 
-    synchronized <C> Ticket<C> nextOf(Line<C> line, long free, long now) {
-        Ticket<C> next = applies && estimate.onlyQueues(probes.lateMax()) && !estimate.letsPass(line.first(), now)
-                ? probes.nextOf(line, estimate.hasRoom(), free)
-                : line.first();
-        return Consents.isOverdue(next, now) ? line.first() : next;
+    // ---- who may start
+
+    boolean hasRoom() {
+        return running < calls;
     }
 
-    synchronized Turn turn(Ticket<?> ticket, long now) {
-        Turn turn = new Turn(placeOf(ticket, now));
-        probes.started(ticket, turn.place, now);
-        if (turn.place != Probes.Place.LATE) {
-            estimate.granted(ticket.arrivedNanos == now, now);
-        }
-        return turn;
+    int room(int nodeProcessors) {
+        return Math.max(0, (calls == 0 ? nodeProcessors : calls) - running);
     }
 
-    private Probes.Place placeOf(Ticket<?> ticket, long now) {
-        if (ticket.state != Ticket.State.WAITING || ticket.line == null) {
-            return Probes.Place.FRONT;
-        }
-        if (!hasRoomFor(ticket, now)) {
-            return Probes.Place.LATE;
-        }
-        return ticket.equals(ticket.line.first()) ? Probes.Place.FRONT : Probes.Place.MIDDLE;
+    /// Whether only a queue outside the node speaks against some more calls.
+    synchronized boolean onlyQueues(int more) {
+        return times.hasQueued() && !hadFullHeap && !hasPrograms && heap.fitting() > running + more;
     }
 
-    private boolean hasRoomFor(Ticket<?> ticket, long now) {
-        return estimate.hasRoom() || estimate.letsPass(ticket, now) || probes.holdUpFront();
+    /// Whether a call starts although there is no room.
+    synchronized boolean letsPass(Ticket<?> ticket, long now) {
+        return !hadFullHeap
+                && (ticket.passesLimit
+                        || (toMeet > 0 && running < heap.fittingOnce())
+                        || (ticket.timeoutNanos != 0 && running < heap.barelyFitting() && isUrgent(ticket, now))
+                        || (function.waiting <= STEADY_WAITING_MAX && isSteady(now)));
     }
 
-    synchronized boolean admits(Ticket<?> ticket, long now) {
-        return hasRoomFor(ticket, now) || (estimate.onlyQueues(probes.lateMax()) && probes.letsPass(ticket));
+    private boolean isSteady(long now) {
+        boolean isKnown = times.longest() > 0 || now - piledUpNanos >= CAUTION_NANOS;
+        return reason == LimitReason.GROWS
+                && !hasPrograms
+                && now - lastSteadyStepNanos >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
     }
 
-    /// How many more calls may start.
-    ///
-    /// @param passing whether only a full heap limits them
-    synchronized int room(int nodeProcessors, boolean passing) {
-        return !applies || (passing && !hadFullHeap()) ? Integer.MAX_VALUE : estimate.room(nodeProcessors);
+    private boolean isUrgent(Ticket<?> ticket, long now) {
+        boolean takeMemory = heap.fitting() < Math.min(NOTICED_GROWTH * running, running + function.waiting);
+        long spare = deadlines.spareNanos(ticket, times, hasPrograms || heap.isTheirs(), takeMemory);
+        return now - ticket.arrivedNanos >= spare;
     }
 
-    /// Whether the limit also holds for calls that would pass it.
-    public boolean hadFullHeap() {
-        return estimate.hadFullHeap();
-    }
+    // ---- adjusting
 
-    // ---- adjusting, as the same methods of the estimate do
-
-    boolean isWatched() {
-        return isWatched;
-    }
-
+    /// Prepares for [#tick]s, because calls arrive.
     synchronized void watch(int nodeProcessors, long usedHeap, long now) {
-        estimate.watch(nodeProcessors, usedHeap, now);
+        processors = nodeProcessors;
+        if (calls == 0 || now - lastReachedNanos >= FORGOTTEN_NANOS) {
+            forget(now);
+        }
+        renew(usedHeap, now);
+        lastTickNanos =
+                lastAdjustmentNanos = lastRaiseNanos = lastArrivalNanos = lastSteadyStepNanos = lastProgressNanos = now;
         isWatched = true;
     }
 
-    synchronized boolean tick(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
-        probes.tick(estimate.recentCallNanos(), now);
-        boolean goesOn = estimate.tick(function, readings, othersCompute, now);
-        if (!goesOn) {
-            isWatched = false;
+    private void forget(long now) {
+        calls = Math.max(processors, 2 * running);
+        times = new CallTimes();
+        reason = LimitReason.GROWS;
+        heap = new HeapShare(function.isPooled);
+        gotError = hadFullHeap = false;
+        lastReachedNanos = now;
+    }
+
+    /// Forgets the times of earlier calls.
+    void forgetTimes() {
+        times = new CallTimes();
+        hasEnds = false;
+    }
+
+    /// The garbage of an earlier batch of large calls must not count as the application's.
+    private void renew(long usedHeap, long now) {
+        if (reason != LimitReason.HEAP) {
+            heap.renew(usedHeap);
         }
-        return goesOn;
+        hasEnds = false;
+        deadlines.renew();
+        lastRenewalNanos = piledUpNanos = now;
+    }
+
+    /// Adjusts the limit if that is due. It is no longer watched if no call runs or waits.
+    ///
+    /// @param othersCompute whether calls of other functions have computed, and so may be what fills the heap
+    synchronized void tick(Readings readings, boolean othersCompute, long now) {
+        function.turns.tick(times.recent(), now);
+        function.countCrowding(now - lastTickNanos, processors);
+        lastTickNanos = now;
+        computed |= function.load > 0;
+        hadProcessor |= function.load < processors * Usage.PROCESSOR;
+        if (!hasRoom()) {
+            idleShare += (Math.max(0, 1 - (double) function.active / processors) - idleShare) / AVERAGED_TICKS;
+        }
+        if (now - lastAdjustmentNanos < PERIOD_NANOS) {
+            return;
+        }
+        if (running == 0 && peak == 0 && function.waiting == 0) {
+            isWatched = false;
+            return;
+        }
+        if (function.quick.needTurns()) {
+            adjust(readings, othersCompute, now);
+        }
+        lastAdjustmentNanos = now;
+        peak = begun;
+        hadArrivals = hadProcessor = computed = false;
+    }
+
+    private void adjust(Readings readings, boolean othersCompute, long now) {
+        boolean isReached = isReached();
+        Readings.HeapBytes bytes = readings.heap();
+        if (isReached || function.waiting > 0) {
+            lastReachedNanos = lastRenewalNanos = now;
+        } else if (now - lastReachedNanos >= FORGOTTEN_NANOS) {
+            forget(now);
+            renew(bytes.used(), now);
+        } else if (now - lastRenewalNanos >= PATIENCE_NANOS
+                || now - Math.max(lastArrivalNanos, lastReachedNanos) >= CAUTION_NANOS) {
+            renew(bytes.used(), now);
+        }
+        if (othersCompute && !function.computes()) {
+            heap.renew(bytes.used());
+        }
+        heap.read(bytes, peak);
+        calls = Math.max(1, calls - heap.judge(peak, now));
+
+        if (!followsTimes(now) && isReached() && (hasEnds || 2 * begun > running)) {
+            reason = grow(readings, now);
+        } else if (!isReached && function.waiting > 0) { // the heap may show a growth late
+            calls = Math.min(calls, Math.max(Math.max(processors, heap.peak()), heap.fitting()));
+        }
+
+        if (2 * begun <= running) {
+            piledUpNanos = now; // their arguments are still being decoded
+        }
+        if (!isReached) {
+            lastProgressNanos = now;
+        }
+    }
+
+    /// Gives way if it has been reached for long without an end or a raise, which is known only at an adjustment.
+    synchronized void escapeStall(Readings readings, long now) {
+        long stalled = now == lastAdjustmentNanos ? now - lastProgressNanos : 0;
+        boolean isOverdue = stalled >= Stalls.doubled(Stalls.BLOCKED_PATIENCE_NANOS, escapes) + 2 * times.recent();
+        // Once until calls end, because they may as well wait for a resource, and more may keep arriving.
+        boolean mayMeet = reason == LimitReason.HEAP && !function.isPooled && !isMeeting && function.waiting > 0;
+        if (mayMeet
+                && stalled >= Stalls.MEETING_PATIENCE_NANOS
+                && heap.holds(running, function.waiting)
+                && readings.blockerOf(function).meansMeeting(isOverdue)) {
+            isMeeting = true;
+            toMeet = function.waiting;
+            lastProgressNanos = now;
+        } else if (isOverdue) {
+            escapes++;
+            boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
+            raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
+        }
+    }
+
+    private boolean isReached() {
+        return Math.max(peak, running) >= calls;
+    }
+
+    boolean isGrowing() {
+        return reason == LimitReason.GROWS && !times.hasQueued();
     }
 
     synchronized boolean mayGrow() {
-        return applies && estimate.mayGrow();
+        return function.quick.needTurns() && (hadProcessor || reason != LimitReason.PROCESSORS) && isReached();
     }
 
-    synchronized int halve(int ran, boolean isLikelyCause, long now) {
-        applies = true;
-        return estimate.halve(ran, isLikelyCause, now);
+    /// @return whether the calls are slow, so that only their times decide
+    private boolean followsTimes(long now) {
+        if (begun > 0 && times.haveStopped(now - silentSinceNanos)) {
+            times.endRounds();
+            if (function.waiting == 0) {
+                times = new CallTimes();
+                reason = reason == LimitReason.QUEUES_ELSEWHERE ? LimitReason.GROWS : reason;
+            }
+        }
+        int wanted = times.adjust(calls, running, function.waiting > 0, hadArrivals);
+        if (wanted > calls && (hadFullHeap || hasPrograms || !hadProcessor || wanted > heap.fitting())) {
+            times.acceptSlow();
+        } else {
+            calls = Math.max(wanted, Math.min(calls, processors));
+        }
+        reason = times.areSlow() ? LimitReason.QUEUES_ELSEWHERE : reason;
+        return times.areSlow();
+    }
+
+    private LimitReason grow(Readings readings, long now) {
+        int fitting = heap.fitting();
+        if (gotError && now - lastRaiseNanos < FULL_HEAP_PAUSE_NANOS + Math.min(times.recent(), PATIENCE_NANOS)) {
+            return LimitReason.FULL_HEAP;
+        }
+        if (!hadProcessor || (function.isPooled && computed && idleShare < POOLED_IDLE_MIN)) {
+            return LimitReason.PROCESSORS;
+        }
+        if (fitting <= calls) {
+            calls += peak != calls ? 0 : heap.tryMore(calls, now);
+            return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.HEAP;
+        }
+        Readings.Programs programs = readings.programsOf(function);
+        hasPrograms = programs != Readings.Programs.NONE;
+        if (programs == Readings.Programs.EXCEED_PROCESSORS) {
+            calls -= calls > processors && running <= calls ? 1 : 0;
+            return LimitReason.PROGRAMS;
+        }
+        if (programs == Readings.Programs.USE_ALL_PROCESSORS && calls >= processors) {
+            return LimitReason.PROGRAMS;
+        }
+        if (programs == Readings.Programs.USE_ALL_MEMORY) {
+            return LimitReason.PROGRAM_MEMORY;
+        }
+        boolean onlyWait = !function.isPooled
+                && !hadFullHeap
+                && !hasPrograms
+                && (hasEnds ? times.isFlat() : now - piledUpNanos >= CAUTION_NANOS);
+
+        // Only half of the way, because the next steps come before its calls have allocated.
+        long leap = onlyWait ? Math.min(4L * calls, heap.surelyFitting() / 2) : 0;
+        int most = Math.min(
+                heap.withoutNewest(fitting), times.expectsEnds(now - silentSinceNanos) ? times.supported() : fitting);
+        if (most > calls) {
+            raise((int) Math.min(most, Math.max(leap, calls + 1L + calls / 4)), now);
+        }
+        return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.GROWS;
+    }
+
+    private void raise(int to, long now) {
+        calls = to;
+        lastRaiseNanos = lastProgressNanos = now;
+    }
+
+    /// Halves the limit, because the heap was full while some calls ran, and returns the new one.
+    ///
+    /// @param isLikelyCause whether one of them got the error
+    public synchronized int halve(int ran, boolean isLikelyCause, long now) {
+        function.quick.needTurns = true;
+        gotError |= isLikelyCause;
+        hadFullHeap = true;
+        reason = LimitReason.FULL_HEAP;
+        calls = Math.max(1, ran / 2);
+        heap.overflowedWith(ran);
+        lastReachedNanos = lastRaiseNanos = lastProgressNanos = now;
+        return calls;
     }
 
     // ---- reading
 
     /// Whether calls have turns, and nothing shows that they take longer than a time.
     synchronized boolean endWithin(long nanos, long now) {
-        return estimate.endWithin(nanos, now);
+        return running > 0 && times.recent() < nanos && (begun == 0 || now - silentSinceNanos < nanos);
     }
 
     /// The limit and its reason, if calls wait for it or would.
     public synchronized Optional<Reached> reached() {
-        return current().filter(it -> !estimate.hasRoom() && it.kind != LimitReason.PROCESSORS);
+        return current().filter(it -> !hasRoom() && it.kind != LimitReason.PROCESSORS);
     }
 
     /// The limit and its reason, while it applies and calls run.
     public synchronized Optional<Reached> current() {
-        return applies && isWatched ? Optional.of(estimate.current()) : Optional.empty();
+        boolean applies = isWatched && function.quick.needTurns();
+        return applies ? Optional.of(new Reached(calls, reason, reason.describe(heap, times))) : Optional.empty();
     }
 
     /// A limit, and why it is not higher.

@@ -105,7 +105,7 @@ final class Consents<C> {
         if (granted.caller.kind != Caller.Kind.PEER || line.size() == 0) {
             return;
         }
-        line.starts.add(aheadNanos(granted.caller), granted.arrivedNanos, now);
+        line.started(granted, aheadNanos(granted.caller), now);
         int wanted = callsAhead(line, now);
         if (line.first().consent.isReturned() || 3L * (line.size() - line.returned) <= 2L * wanted) {
             for (var all = line.tickets.iterator(); wanted > 0 && line.returned > 0; wanted--) {
@@ -121,13 +121,14 @@ final class Consents<C> {
     /// How many calls of a line should be ready to start.
     private static int callsAhead(Line<?> line, long now) {
         Caller caller = line.key.caller();
-        long gap = line.starts.longestGapNanos();
-        if (gap > ROUND_TRIPS_MAX * caller.roundTripNanos()
-                || line.starts.overdueNanos(now) >= KEPT_NANOS + aheadNanos(caller)) {
+        long gap = line.longestGapNanos;
+        long overdue = now - line.lastStartNanos - gap;
+        if (gap > ROUND_TRIPS_MAX * caller.roundTripNanos() || overdue >= KEPT_NANOS + aheadNanos(caller)) {
             return 0;
         }
+        int starts = (int) Math.round(line.recentStarts);
         // Another node may be free before the turn of the last long calls.
-        return gap > aheadNanos(caller) ? Math.min(line.starts.count(), line.size() / 2) : line.starts.count();
+        return gap > aheadNanos(caller) ? Math.min(starts, line.size() / 2) : starts;
     }
 
     /// While a large batch arrives, an answer would queue behind it. So its first calls keep their consents, if they

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// The [ConcurrencyLimit]s of the functions whose calls run or wait on a node, as a condition of its [CallQueue].
 ///
@@ -41,67 +40,40 @@ public final class FunctionLimits<C> {
         return !slowStart || needs.hasMaxPerNode();
     }
 
-    /// The call of a line that is to start next: its first, unless a limit holds the line, and lets another one try.
-    Ticket<C> nextOf(Line<C> line, long free, long now) {
-        return line.obstacle == Obstacle.FUNCTION_LIMIT && !Consents.isOverdue(line.first(), now)
-                ? line.key.function().limit.nextOf(line, free, now)
-                : line.first();
-    }
-
     boolean admit(Ticket<C> ticket, long now) {
-        return !ticket.needsTurn() || watch(ticket.function, now).admits(ticket, now);
+        return !ticket.needsTurn() || watch(ticket.function, now).turns.admit(ticket, now);
     }
 
     /// How many calls of a line wait only until their limit has grown. They keep their slots from later calls.
     int startingSoon(Line<C> line) {
-        return line.key.function().limit.estimate.isGrowing() ? Math.min(line.size(), STARTING_MAX) : 0;
+        return line.key.function().limit.isGrowing() ? Math.min(line.size(), STARTING_MAX) : 0;
     }
 
     /// Gives a call a turn, if its function has a limit.
     public void grant(Ticket<C> ticket, long now) {
         if (ticket.turn == null && ticket.needsTurn()) {
-            ticket.turn = watch(ticket.function, now).turn(ticket, now);
+            watch(ticket.function, now).turns.grant(ticket, now);
         }
     }
 
-    /// Passes the turn of a call on, because its function has ended or waits for other calls.
-    public void endTurn(Ticket<C> ticket, long now) {
-        ConcurrencyLimit.@Nullable Turn turn = ticket.turn;
-        if (turn != null) {
-            ticket.turn = null;
-            turn.end(ticket.urgency(), now);
-        }
-    }
-
-    private ConcurrencyLimit watch(FunctionProfile function, long now) {
-        if (!function.limit.isWatched()) {
+    /// Adjusts the limit of a function from now on, until its calls have ended.
+    public FunctionProfile watch(FunctionProfile function, long now) {
+        if (!function.limit.isWatched) {
             limited.add(function);
             function.limit.watch(processors, readings.usedHeap(), now);
         }
-        return function.limit;
+        return function;
     }
 
     void adjust(long now) {
-        boolean someCompute = anyComputes();
-        limited.removeIf(each -> !each.limit.tick(each, readings, someCompute, now));
-    }
-
-    private boolean anyComputes() {
+        boolean someCompute = false;
         for (FunctionProfile each : limited) {
-            if (each.computes()) {
-                return true;
-            }
+            someCompute |= each.computes();
         }
-        return false;
-    }
-
-    /// Halves the number of calls of a function that run at once.
-    ///
-    /// @param running how many ran when the heap was full
-    /// @param gotError whether one of them got the error
-    /// @return the new limit
-    public int heapWasFull(FunctionProfile function, int running, boolean gotError, long now) {
-        return watch(function, now).halve(running, gotError, now);
+        for (FunctionProfile each : limited) {
+            each.limit.tick(readings, someCompute, now);
+        }
+        limited.removeIf(each -> !each.limit.isWatched);
     }
 
     void warnIfHeld(Line<C> line, long now) {
@@ -118,9 +90,9 @@ public final class FunctionLimits<C> {
 
     /// To people, a limit that stays low because all processors are in use is a lack of processors.
     Obstacle shownObstacle(Line<C> line) {
+        FunctionProfile function = line.key.function();
         boolean lacksProcessor = line.obstacle == Obstacle.FUNCTION_LIMIT
-                && (usesAllProcessors(line.key.function())
-                        || line.key.function().limit.reached().isEmpty());
+                && (usesAllProcessors(function) || function.limit.reached().isEmpty());
         return lacksProcessor ? Obstacle.PROCESSOR : line.obstacle;
     }
 
@@ -129,7 +101,8 @@ public final class FunctionLimits<C> {
     }
 
     int room(FunctionProfile function, Needs needs) {
-        return function.limit.room(processors, arePassedBy(needs));
+        boolean holds = function.quick.needTurns() && (function.limit.hadFullHeap || !arePassedBy(needs));
+        return holds ? function.limit.room(processors) : Integer.MAX_VALUE;
     }
 
     /// The functions whose limits may have to grow.
@@ -143,17 +116,13 @@ public final class FunctionLimits<C> {
     public List<NodeReadings.Limit> readings() {
         Map<String, NodeReadings.Limit> byName = new TreeMap<>();
         for (FunctionProfile each : limited) {
-            each.limit
-                    .current()
-                    .filter(_ -> slowStart || each.limit.hadFullHeap())
-                    .ifPresent(limit -> byName.put(
-                            each.name,
-                            new NodeReadings.Limit(
-                                    each.name,
-                                    limit.calls(),
-                                    (usesAllProcessors(each) ? LimitReason.PROCESSORS : limit.kind())
-                                            .name()
-                                            .toLowerCase(Locale.ROOT))));
+            if (slowStart || each.limit.hadFullHeap) {
+                each.limit.current().ifPresent(limit -> {
+                    LimitReason kind = usesAllProcessors(each) ? LimitReason.PROCESSORS : limit.kind();
+                    String reason = kind.name().toLowerCase(Locale.ROOT);
+                    byName.put(each.name, new NodeReadings.Limit(each.name, limit.calls(), reason));
+                });
+            }
         }
         return List.copyOf(byName.values());
     }

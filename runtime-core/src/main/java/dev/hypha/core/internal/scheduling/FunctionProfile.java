@@ -37,20 +37,21 @@ public final class FunctionProfile {
     private static final int MEAN_CALLS_MAX = 128;
     private static final int SAMPLES_IN_ROW_MAX = 25;
 
+    public final ConcurrencyLimit limit;
+    public final QuickCalls quick;
     final String name;
-    final ConcurrencyLimit limit;
+    final boolean isPooled;
+    final Turns turns;
 
     // Kept by the CallQueue.
     int load;
     int active;
-
-    volatile int waiting;
+    int waiting;
     int exempt;
     long lastStartNanos;
     boolean hasWarned;
 
     private final boolean background;
-    private final boolean pooled;
     private final LongAdder calls = new LongAdder();
     private volatile boolean computes;
     private volatile long crowdedNanos;
@@ -81,10 +82,12 @@ public final class FunctionProfile {
     /// @param pooled whether they run on platform threads
     public FunctionProfile(String name, boolean background, boolean pooled) {
         this.name = name;
-        this.pooled = pooled;
+        this.isPooled = pooled;
         this.computes = pooled && !background; // no carriers would limit its first batch
         this.background = background;
-        this.limit = new ConcurrencyLimit(!background, pooled);
+        this.limit = new ConcurrencyLimit(this);
+        this.turns = new Turns(limit);
+        this.quick = new QuickCalls(limit, !background);
     }
 
     /// Whether its calls must ask the [CallQueue] for a processor.
@@ -92,17 +95,9 @@ public final class FunctionProfile {
         return computes;
     }
 
-    public ConcurrencyLimit limit() {
-        return limit;
-    }
-
     /// Whether its calls need only a slot.
     public boolean isQuick() {
-        return !computes && !limit.applies();
-    }
-
-    public boolean hasWaiting() {
-        return waiting > 0;
+        return !computes && !quick.needTurns();
     }
 
     /// Counts a call that begins unmeasured.
@@ -122,7 +117,7 @@ public final class FunctionProfile {
     ///
     /// @param number counts all samples of the node
     /// @param nanos the processor time of these calls since the last sample
-    void sampled(long number, long nanos, int computing, int begun) {
+    public void sampled(long number, long nanos, int computing, int begun) {
         if (number != lastSample + 1 || samplesInRow == SAMPLES_IN_ROW_MAX) {
             samplesInRow = 0;
             sampledWork = 0;
@@ -217,10 +212,6 @@ public final class FunctionProfile {
         return background;
     }
 
-    boolean isPooled() {
-        return pooled;
-    }
-
     /// The usual work of a call; 0 before one has ended.
     long work() {
         return work;
@@ -260,10 +251,5 @@ public final class FunctionProfile {
     /// What a new call counts. Less than a processor makes up for the time until a sample finds it waiting.
     int newWeight() {
         return !computes ? 0 : isShort() && oftenWaits() ? Usage.PROCESSOR / 2 : Usage.PROCESSOR;
-    }
-
-    @SuppressWarnings("NonAtomicVolatileUpdate") // changed only under the lock of the queue
-    void countWaiting(int change) {
-        waiting += change;
     }
 }

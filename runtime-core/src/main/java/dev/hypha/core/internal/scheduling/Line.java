@@ -34,7 +34,6 @@ final class Line<C> {
 
     final Key key;
     final NavigableSet<Ticket<C>> tickets = new TreeSet<>(ORDER);
-    final RecentStarts starts = new RecentStarts();
 
     /// What the last decision has found for the first call.
     Obstacle obstacle = Obstacle.SLOT;
@@ -43,6 +42,11 @@ final class Line<C> {
     int arrivals;
     long firstArrivalNanos;
     long lastGroupNanos;
+
+    // How quickly its calls have started lately, whatever they have waited for.
+    double recentStarts;
+    long lastStartNanos;
+    long longestGapNanos;
 
     // How many of its calls have such a consent.
     int given;
@@ -82,6 +86,14 @@ final class Line<C> {
         given += consent == Ticket.Consent.GIVEN ? change : 0;
         returned += consent.isReturned() ? change : 0;
         returnedAsBusy += consent == Ticket.Consent.RETURNED_AS_BUSY ? change : 0;
+    }
+
+    /// @param periodNanos for about how long a start counts as recent
+    void started(Ticket<C> ticket, long periodNanos, long now) {
+        long gap = now - (recentStarts == 0 ? ticket.arrivedNanos : lastStartNanos);
+        recentStarts = 1 + recentStarts * Math.exp(-(double) gap / periodNanos);
+        longestGapNanos = Math.max(gap, longestGapNanos - gap); // calls that start in waves have short gaps too
+        lastStartNanos = now;
     }
 
     /// Keeps its place among the lines until [#hadTurn], whichever other calls of its caller start.

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Decides when the calls of a function are so quick that they need no [ConcurrencyLimit], and notices when that ends.
 /// A batch that is run again skips its first inputs, and then meets real work.
 ///
-/// Guarded by the limit, except for [#counts], [#begin] and [#end].
-final class QuickCalls {
+/// Guarded by the limit's monitor. The public methods are thread-safe, and take no lock while calls stay quick.
+public final class QuickCalls {
     private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int ROW = 16;
 
@@ -22,6 +22,9 @@ final class QuickCalls {
     /// Spreads the sample, as a loop may spawn its functions in turn.
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
+    private final ConcurrencyLimit limit;
+    volatile boolean needTurns;
+
     /// The calls without a turn.
     private final AtomicInteger running = new AtomicInteger();
     private volatile int runningMax;
@@ -31,49 +34,73 @@ final class QuickCalls {
     /// May lose increments.
     private int counted;
 
-    /// Whether a call must [#begin] and [#end].
+    QuickCalls(ConcurrencyLimit limit, boolean needTurns) {
+        this.limit = limit;
+        this.needTurns = needTurns;
+    }
+
+    /// Whether the limit applies.
+    public boolean needTurns() {
+        return needTurns;
+    }
+
+    /// Whether a call without a turn must [#begin] and [#end].
     ///
     /// @param sequence its number at its caller
-    boolean counts(long sequence) {
-        return counted < EXACT_CALLS || (sequence * GOLDEN_RATIO) >>> (Long.SIZE - SAMPLE_BITS) == 0;
+    public boolean counts(long sequence) {
+        return !needTurns && (counted < EXACT_CALLS || (sequence * GOLDEN_RATIO) >>> (Long.SIZE - SAMPLE_BITS) == 0);
     }
 
     /// Counts a call that begins without a turn.
-    ///
-    /// @return whether such calls pile up
-    boolean begin() {
-        if (counted < EXACT_CALLS) {
+    public void begin() {
+        boolean isExact = counted < EXACT_CALLS;
+        if (isExact) {
             counted++;
-            return running.incrementAndGet() > runningMax;
         }
-        return running.incrementAndGet() > (runningMax >> SAMPLE_BITS) + SAMPLED_SPARE;
+        if (running.incrementAndGet() > (isExact ? runningMax : (runningMax >> SAMPLE_BITS) + SAMPLED_SPARE)) {
+            piledUp();
+        }
     }
 
-    void end() {
+    public void end() {
         running.decrementAndGet();
     }
 
     /// Takes the time of a call that had a turn.
     ///
     /// @param others how many with a turn still run
-    /// @return whether further calls need none
-    boolean areQuick(long nanos, int others, int processors) {
+    void endedWithTurn(long nanos, int others, int processors) {
         if (nanos >= QUICK_NANOS) {
             wasSlow();
-            return false;
+            return;
         }
         row = Math.min(row + 1, ROW);
         runningMax = mayPileUp ? Integer.MAX_VALUE : processors + SPARE;
-        return row == ROW && others + running.get() <= processors;
+        if (row == ROW && others + running.get() <= processors && !limit.hadFullHeap) {
+            needTurns = false;
+        }
     }
 
     /// If the next calls are quick too, they only wait a moment, as for a cache, and any number may do so.
-    void piledUp() {
-        row = 0;
-        mayPileUp = true;
+    private void piledUp() {
+        synchronized (limit) {
+            if (!needTurns) {
+                needTurns = mayPileUp = true;
+                row = 0;
+                limit.forgetTimes();
+            }
+        }
     }
 
-    void wasSlow() {
+    /// Lets the limit apply again, because a call was not quick.
+    public void limitAgain() {
+        synchronized (limit) {
+            needTurns = true;
+            wasSlow();
+        }
+    }
+
+    private void wasSlow() {
         row = 0;
         mayPileUp = false;
         counted = 0;

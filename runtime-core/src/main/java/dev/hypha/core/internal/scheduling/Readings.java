@@ -26,7 +26,11 @@ public interface Readings {
         /// One computes, or waits for the network or a program, so they need no other call to go on.
         OUTSIDE,
         /// Monitors, futures or timers, which may be either.
-        UNKNOWN
+        UNKNOWN;
+
+        boolean meansMeeting(boolean isOverdue) {
+            return this == SHARED || (this == UNKNOWN && isOverdue);
+        }
     }
 
     HeapBytes heap();

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /// The named resources of a node, its memory, and the places within `maxPerNode`. Only this node grants them, so they
 /// are never granted twice, however many callers there are.
@@ -19,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <C> the type that represents calls
 public final class Resources<C> {
+    static final Part[] NONE = {};
+
     private final Map<String, Long> totals;
 
     /// Only those that calls hold or wait for, because callers choose the names of limits.
@@ -27,7 +28,7 @@ public final class Resources<C> {
     private final Set<Ticket<C>> holders = new LinkedHashSet<>();
     private boolean hasClaims;
 
-    private static final class Resource {
+    static final class Resource {
         final String name;
         final boolean isLimit;
         final long total;
@@ -43,7 +44,7 @@ public final class Resources<C> {
     }
 
     /// A limit has no total: its amount is the number of calls that may hold it.
-    private record Part(Resource resource, long amount) {
+    record Part(Resource resource, long amount) {
         long units() {
             return resource.isLimit ? 1 : amount;
         }
@@ -57,27 +58,7 @@ public final class Resources<C> {
         }
     }
 
-    /// The amounts that one call waits for, or holds.
-    static final class Reservation {
-        private final Part[] parts;
-        private int wanted;
-        private int held;
-
-        private Reservation(Part[] parts) {
-            this.parts = parts;
-        }
-
-        private void countAs(int nowWanted, int nowHeld) {
-            for (Part each : parts) {
-                each.resource.wanted += (nowWanted - wanted) * each.units();
-                each.resource.held += (nowHeld - held) * each.units();
-            }
-            wanted = nowWanted;
-            held = nowHeld;
-        }
-    }
-
-    public Resources(Map<String, Long> totals) {
+    Resources(Map<String, Long> totals) {
         this.totals = totals;
     }
 
@@ -97,40 +78,42 @@ public final class Resources<C> {
 
     /// Counts a call as waiting, also one that has held its resources.
     void want(Ticket<C> ticket) {
-        if (ticket.reservation == null && ticket.needs.reserves()) {
+        if (!ticket.hasResources() && ticket.needs.reserves()) {
             List<Part> parts = new ArrayList<>();
             for (var each : ticket.needs.resources().entrySet()) {
                 if (!each.getKey().equals(NeedResources.PROCESSORS)) {
                     parts.add(new Part(inUse.computeIfAbsent(each.getKey(), this::unused), each.getValue()));
                 }
             }
-            ticket.reservation = new Reservation(parts.toArray(new Part[0]));
+            ticket.parts = parts.toArray(NONE);
         }
-        if (ticket.reservation != null) {
-            ticket.reservation.countAs(1, 0);
-            holders.remove(ticket);
-        }
+        countAs(ticket, 1, 0);
     }
 
     void take(Ticket<C> ticket) {
-        if (ticket.reservation != null) {
-            holders.add(ticket);
-            ticket.reservation.countAs(0, 1);
-        }
+        countAs(ticket, 0, 1);
     }
 
     void leave(Ticket<C> ticket) {
-        @Nullable Reservation reservation = ticket.reservation;
-        if (reservation != null) {
-            reservation.countAs(0, 0);
+        countAs(ticket, 0, 0);
+        ticket.parts = NONE;
+    }
+
+    private void countAs(Ticket<C> ticket, int wanted, int held) {
+        if (held == 0 && ticket.hasResources()) {
             holders.remove(ticket);
-            ticket.reservation = null;
-            for (Part each : reservation.parts) {
-                if (each.resource.held == 0 && each.resource.wanted == 0) {
-                    inUse.remove(each.resource.name);
-                }
+        } else if (ticket.hasResources()) {
+            holders.add(ticket); // first, as only this needs memory
+        }
+        for (Part each : ticket.parts) {
+            each.resource.wanted += (wanted - ticket.wanted) * each.units();
+            each.resource.held += (held - ticket.held) * each.units();
+            if (wanted + held == 0 && each.resource.wanted == 0 && each.resource.held == 0) {
+                inUse.remove(each.resource.name);
             }
         }
+        ticket.wanted = wanted;
+        ticket.held = held;
     }
 
     // ---- one decision
@@ -152,14 +135,13 @@ public final class Resources<C> {
     /// @param calls how many there are like this one
     /// @return whether they are the first to claim them
     boolean claim(Ticket<C> ticket, int calls) {
-        @Nullable Reservation reservation = ticket.reservation;
-        if (reservation == null) {
+        if (!ticket.hasResources()) {
             return false;
         }
         boolean isFirst = !any(ticket, each -> each.resource.claimed > 0);
         boolean isAtLimit = any(ticket, each -> each.resource.isLimit && !each.fitsBeside(each.resource.claimed));
         long served = Math.clamp(roomFor(ticket), 1, calls);
-        for (Part each : reservation.parts) {
+        for (Part each : ticket.parts) {
             if (!isAtLimit || each.resource.isLimit) {
                 long claimed = each.resource.claimed + served * each.units();
                 each.resource.claimed = claimed < 0 ? Long.MAX_VALUE : claimed;
@@ -172,10 +154,8 @@ public final class Resources<C> {
     /// For how many calls like this one the resources are free.
     long roomFor(Ticket<C> ticket) {
         long room = Integer.MAX_VALUE;
-        if (ticket.reservation != null) {
-            for (Part each : ticket.reservation.parts) {
-                room = Math.min(room, each.free() / each.units());
-            }
+        for (Part each : ticket.parts) {
+            room = Math.min(room, each.free() / each.units());
         }
         return Math.max(0, room);
     }
@@ -186,11 +166,9 @@ public final class Resources<C> {
     }
 
     private static boolean any(Ticket<?> ticket, Predicate<Part> condition) {
-        if (ticket.reservation != null) {
-            for (Part each : ticket.reservation.parts) {
-                if (condition.test(each)) {
-                    return true;
-                }
+        for (Part each : ticket.parts) {
+            if (condition.test(each)) {
+                return true;
             }
         }
         return false;
@@ -217,6 +195,24 @@ public final class Resources<C> {
                 .filter(each -> any(each, part -> part.resource.name.equals(name)))
                 .map(each -> each.call)
                 .toList();
+    }
+
+    /// A resource whose holders are all blocked, and the next call that waits for it.
+    public record Standstill<C>(String resource, List<C> holders, C next) {}
+
+    Map<String, Standstill<C>> standstills(List<Line<C>> lines, Predicate<C> isBlocked) {
+        Map<String, Standstill<C>> found = new HashMap<>();
+        for (Line<C> line : lines) {
+            if (line.obstacle == Obstacle.RESOURCES) {
+                for (String name : line.key.resources()) {
+                    found.computeIfAbsent(name, _ -> new Standstill<>(name, holders(name), line.first().call));
+                }
+            }
+        }
+        found.values()
+                .removeIf(
+                        each -> each.holders.isEmpty() || !each.holders.stream().allMatch(isBlocked));
+        return found;
     }
 
     /// The number of resources that calls hold or wait for.

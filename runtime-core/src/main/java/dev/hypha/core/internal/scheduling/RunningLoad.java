@@ -29,9 +29,6 @@ public final class RunningLoad<C> {
         static final Part NONE = new Part(Kind.SHORT, 0, false);
     }
 
-    /// The calls of one function in a search.
-    public record Seen(int computing, int begun) {}
-
     final int processors;
     private final int capacity;
 
@@ -105,17 +102,16 @@ public final class RunningLoad<C> {
     void grant(Ticket<C> ticket, long now) {
         if (ticket.needsProcessor()) {
             lastLongStartNanos = fitsAsLong(ticket) ? now : lastLongStartNanos;
-            Usage<C> usage = usageOf(ticket, now);
-            usage.countWaitAsWork();
+            Usage<C> usage = usageOf(ticket, ticket.function.workAfterWait(), now);
             watched.add(usage);
             count(usage);
         }
     }
 
-    private Usage<C> usageOf(Ticket<C> ticket, long now) {
+    private Usage<C> usageOf(Ticket<C> ticket, long owed, long now) {
         @Nullable Usage<C> usage = ticket.usage;
         if (usage == null) {
-            usage = new Usage<>(ticket, now);
+            usage = new Usage<>(ticket, owed, now);
             ticket.usage = usage;
             ticket.function.lastStartNanos = now;
         }
@@ -128,21 +124,12 @@ public final class RunningLoad<C> {
     /// @param since from when its next sample counts
     public void watch(Ticket<C> ticket, long beganNanos, boolean hasWaited, long since) {
         if (ticket.usage == null) {
-            usageOf(ticket, since).began(beganNanos, hasWaited);
+            usageOf(ticket, 0, since).begins(beganNanos, hasWaited);
         }
-        Usage<C> usage = usageOf(ticket, since);
+        Usage<C> usage = usageOf(ticket, 0, since);
         if (watched.add(usage)) {
             usage.watchFrom(since);
             count(usage);
-        }
-    }
-
-    /// Keeps counting a watched call that has an outcome, but whose function has not returned.
-    public void abandon(Ticket<C> ticket) {
-        @Nullable Usage<C> usage = ticket.usage;
-        if (usage != null) {
-            usage.abandoned = true;
-            usage.exempt(false);
         }
     }
 
@@ -182,14 +169,14 @@ public final class RunningLoad<C> {
             ofPulled += usage.ticket.caller.kind == Caller.Kind.STORE ? weight : 0;
         }
         active += part.active ? sign : 0;
-        onCarriers += part.active && !usage.function.isPooled() ? sign : 0;
+        onCarriers += part.active && !usage.function.isPooled ? sign : 0;
     }
 
     // ---- samples
 
     /// Finds which of the watched calls use a processor.
     public void sample(Function<C, Activity> activities, long now) {
-        double speed = speed(active);
+        double speed = speed(0);
         watched.removeIf(each -> {
             each.sample(activities.apply(each.ticket.call), speed, now);
             count(each);
@@ -197,18 +184,11 @@ public final class RunningLoad<C> {
         });
     }
 
-    /// Learns from the calls of a function that are not measured.
+    /// The part of a processor that each computing call has.
     ///
-    /// @param number counts the node's searches for such calls
-    /// @param nanos the time since the last search
-    /// @param allComputing the calls of all functions that the search has found computing
-    public void sampleUnmeasured(FunctionProfile function, long number, long nanos, Seen seen, int allComputing) {
-        function.sampled(
-                number, (long) (speed(active + allComputing) * nanos * seen.computing), seen.computing, seen.begun);
-    }
-
-    private double speed(int computing) {
-        return (double) processors / Math.max(processors, computing);
+    /// @param unwatched how many compute beside those that are sampled
+    public double speed(int unwatched) {
+        return (double) processors / Math.max(processors, active + unwatched);
     }
 
     // ---- reading
@@ -230,12 +210,12 @@ public final class RunningLoad<C> {
         return watched.isEmpty();
     }
 
-    /// The number of calls that compute, or are about to.
+    /// The number of calls that compute, or are about to, without abandoned ones.
     public int computing() {
-        return active;
+        return Math.max(0, active - abandoned().size());
     }
 
-    /// How many of these have virtual threads.
+    /// The same for those that have virtual threads, with abandoned ones.
     public int computingOnCarriers() {
         return onCarriers;
     }

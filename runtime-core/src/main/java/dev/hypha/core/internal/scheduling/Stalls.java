@@ -2,12 +2,11 @@ package dev.hypha.core.internal.scheduling;
 
 import dev.hypha.spi.NeedResources;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /// The escape from a queue that stands still, because running calls may wait for one that is queued. When a condition
 /// has let no call through for too long, it gives way as far as it rests on a measurement or on the order. What calls
@@ -17,8 +16,8 @@ import java.util.stream.Collectors;
 final class Stalls<C> {
     private static final long SHORT_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long PAUSING_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long MEETING_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final long BLOCKED_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(8);
+    static final long MEETING_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    static final long BLOCKED_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(8);
     private static final long LONG_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /// Calls that pause are let in twice as fast after this many rounds.
@@ -31,8 +30,8 @@ final class Stalls<C> {
     private final Resources<C> resources;
     private final Readings readings;
 
-    /// The holders of each resource whose holders all waited for calls at the last look.
-    private Map<String, List<C>> blocked = Map.of();
+    /// The resources whose holders all waited for calls at the last look.
+    private Map<String, Resources.Standstill<C>> blocked = Map.of();
 
     private final List<Ticket<C>> overtaking = new ArrayList<>();
     private long lookedNanos;
@@ -59,11 +58,7 @@ final class Stalls<C> {
                 load.count(each);
             }
         }
-        for (FunctionProfile each : limits.limited) {
-            synchronized (each.limit) {
-                raiseIfStalled(each, now);
-            }
-        }
+        limits.limited.forEach(each -> each.limit.escapeStall(readings, now));
         if (lines.isEmpty() || Math.abs(now - lookedNanos) >= MEETING_PATIENCE_NANOS) {
             lookedNanos = now;
             findOvertaking(lines, activities);
@@ -72,7 +67,7 @@ final class Stalls<C> {
         return overtaking;
     }
 
-    private static long doubled(long patienceNanos, int times) {
+    static long doubled(long patienceNanos, int times) {
         return patienceNanos << Math.min(times, DOUBLINGS_MAX);
     }
 
@@ -91,46 +86,19 @@ final class Stalls<C> {
                 && stalled >= 2 * function.work() + doubled(LONG_PATIENCE_NANOS, 2 * function.exempt);
     }
 
-    private void raiseIfStalled(FunctionProfile function, long now) {
-        LimitEstimate limit = function.limit.estimate;
-        long stalled = limit.stalledNanos(now);
-        boolean isOverdue = stalled >= doubled(BLOCKED_PATIENCE_NANOS, limit.escapes()) + 2 * limit.recentCallNanos();
-        if (stalled >= MEETING_PATIENCE_NANOS && limit.heapHoldsMeetingOf(function.waiting)) {
-            Readings.Blocker blocker = readings.blockerOf(function);
-            if (blocker == Readings.Blocker.SHARED || (blocker == Readings.Blocker.UNKNOWN && isOverdue)) {
-                limit.beginMeeting(function.waiting, now);
-                return;
-            }
-        }
-        if (isOverdue) {
-            limit.raiseByAnEighth(now);
-        }
-    }
-
     private void findOvertaking(List<Line<C>> lines, Function<C, Activity> activities) {
         overtaking.clear();
-        if (resources.inUse() == 0) {
-            blocked = Map.of();
-            return;
+        Map<String, Resources.Standstill<C>> before = blocked;
+        blocked = resources.standstills(lines, each -> activities.apply(each) == Activity.WAITS_FOR_CALLS);
+        Predicate<String> hasLasted = name -> NeedResources.isNeed(name)
+                && blocked.containsKey(name)
+                && before.containsKey(name)
+                && blocked.get(name).holders().equals(before.get(name).holders());
+        for (Line<C> each : lines) {
+            if (each.obstacle == Obstacle.RESOURCES
+                    && each.key.resources().stream().anyMatch(hasLasted)) {
+                each.tickets.stream().filter(resources::areFreeFor).forEach(overtaking::add);
+            }
         }
-        List<Line<C>> waiting = lines.stream()
-                .filter(each -> each.obstacle == Obstacle.RESOURCES)
-                .toList();
-        Map<String, List<C>> before = blocked;
-        blocked = waiting.stream()
-                .flatMap(each -> each.key.resources().stream())
-                .filter(NeedResources::isNeed)
-                .distinct()
-                .collect(Collectors.toMap(name -> name, resources::holders, (one, _) -> one, HashMap::new));
-        blocked.values()
-                .removeIf(holders -> holders.isEmpty()
-                        || !holders.stream().map(activities).allMatch(Activity.WAITS_FOR_CALLS::equals));
-        waiting.stream()
-                .filter(each -> each.key.resources().stream()
-                        .anyMatch(name ->
-                                blocked.containsKey(name) && blocked.get(name).equals(before.get(name))))
-                .flatMap(each -> each.tickets.stream())
-                .filter(resources::areFreeFor)
-                .forEach(overtaking::add);
     }
 }

@@ -57,9 +57,17 @@ public final class Ticket<C> {
 
     // What it holds. The call takes the slot over when it starts.
     boolean hasSlot;
-    Resources.@Nullable Reservation reservation;
-    volatile ConcurrencyLimit.@Nullable Turn turn;
+    volatile Turns.@Nullable Place turn;
     volatile @Nullable Usage<C> usage;
+
+    // Its amounts of resources, and how often they count as wanted and as held: 0 or 1.
+    Resources.Part[] parts = Resources.NONE;
+    int wanted;
+    int held;
+
+    // When its function began with this turn, and how many ran then, itself included; else 0. Kept by the limit.
+    volatile long beganNanos;
+    int beside;
 
     /// @param sequence orders the calls of one caller
     public Ticket(C call, FunctionProfile function, Caller caller, int priority, long sequence, Needs needs) {
@@ -79,12 +87,16 @@ public final class Ticket<C> {
     public void begins(long now) {
         @Nullable Usage<C> measured = usage;
         if (measured != null) {
-            measured.begins(now);
+            measured.begins(now, false);
         }
-        ConcurrencyLimit.@Nullable Turn held = turn;
-        if (held != null) {
-            held.begin(now);
+        if (hasTurn()) {
+            function.limit.began(this, now);
         }
+    }
+
+    /// Passes its turn on, because its function has ended or waits for other calls.
+    public void endTurn(long now) {
+        function.turns.end(this, now);
     }
 
     /// Whether the node has learned since the grant that the call needs more. Needs no lock.
@@ -102,7 +114,7 @@ public final class Ticket<C> {
     }
 
     boolean needsTurn() {
-        return needs.slot() && function.limit.applies();
+        return needs.slot() && function.quick.needTurns();
     }
 
     boolean isDeclared() {
@@ -119,9 +131,13 @@ public final class Ticket<C> {
         return isDeclared() ? needs.processors() * Usage.PROCESSOR : function.newWeight();
     }
 
-    /// Its place within the limit of its function, if it has one.
-    public ConcurrencyLimit.@Nullable Turn turn() {
-        return turn;
+    /// Whether it has a place within the limit of its function.
+    public boolean hasTurn() {
+        return turn != null;
+    }
+
+    public long beganNanos() {
+        return beganNanos;
     }
 
     /// Its use of processors, if that is measured.
@@ -134,6 +150,6 @@ public final class Ticket<C> {
     }
 
     public boolean hasResources() {
-        return reservation != null;
+        return parts.length > 0;
     }
 }

@@ -39,10 +39,17 @@ public final class Usage<C> {
     /// Whether only so much of its work is left. The next call begins its wait then, and computes when this one ends.
     private boolean isInLastPart;
 
-    Usage(Ticket<C> ticket, long now) {
+    Usage(Ticket<C> ticket, long owed, long now) {
         this.ticket = ticket;
         this.function = ticket.function;
         this.grantedNanos = now;
+        this.owed = owed;
+    }
+
+    /// Keeps counting a call that has an outcome, but whose function has not returned.
+    public void abandon() {
+        abandoned = true;
+        exempt(false);
     }
 
     void exempt(boolean now) {
@@ -51,22 +58,12 @@ public final class Usage<C> {
     }
 
     /// Records that the function begins. The call's thread may do that without the queue's lock.
-    void begins(long now) {
-        began = now;
-        sampled = now;
-        hasBegun = true;
-    }
-
-    /// Records that the function began unmeasured.
     ///
-    /// @param hasWaitedSince whether a sample has found it waiting
-    void began(long time, boolean hasWaitedSince) {
-        begins(time);
-        hasWaited = hasWaitedSince;
-    }
-
-    void countWaitAsWork() {
-        owed = function.workAfterWait();
+    /// @param hasWaitedSince whether it began unmeasured, and a search has found it waiting
+    void begins(long time, boolean hasWaitedSince) {
+        began = sampled = time;
+        hasWaited |= hasWaitedSince;
+        hasBegun = true;
     }
 
     /// Begins to measure a call that started unmeasured, or has waited unwatched.

@@ -18,9 +18,9 @@ final class WaitingLines<C> {
     private long steps;
     private int size;
 
-    Line<C> add(Ticket<C> ticket) {
+    void add(Ticket<C> ticket) {
         if (ticket.state == Ticket.State.WAITING) {
-            return Objects.requireNonNull(ticket.line);
+            return;
         }
         Line<C> line = byKey.computeIfAbsent(Line.Key.of(ticket), Line::new);
         if (!line.equals(ticket.line)) { // else the step is repeated, and the line may have it already
@@ -36,9 +36,7 @@ final class WaitingLines<C> {
             }
         }
         ticket.state = Ticket.State.WAITING;
-
         count(line, ticket, 1);
-        return line;
     }
 
     /// Gives a call its next state, and takes it out of its line if it waits.
@@ -62,7 +60,7 @@ final class WaitingLines<C> {
 
     private void count(Line<C> line, Ticket<C> ticket, int change) {
         line.count(ticket.consent, change);
-        ticket.function.countWaiting(change);
+        ticket.function.waiting += change;
         size += change;
     }
 

@@ -88,7 +88,7 @@ class CallQueueTest extends IgnoredEffects<Integer> {
 
     private void end(Integer call) {
         if (running.removeIf(call::equals)) {
-            queue.slots().giveBack();
+            queue.slots.giveBack();
         }
         queue.leave(tickets.get(call), now);
         advance();
@@ -171,7 +171,7 @@ class CallQueueTest extends IgnoredEffects<Integer> {
                 default -> tick();
             }
             assertTrue(running.size() <= SLOTS && free("db") >= 0 && free("gpu") >= 0);
-            assertEquals(running.size(), queue.slots().taken());
+            assertEquals(running.size(), queue.slots.taken());
             for (int each : queue.waitingCalls()) {
                 assertTrue(
                         running.size() == SLOTS
@@ -183,7 +183,7 @@ class CallQueueTest extends IgnoredEffects<Integer> {
         while (!running.isEmpty()) {
             end(running.getFirst());
         }
-        assertEquals(0, queue.waiting() + queue.resources().inUse());
+        assertEquals(0, queue.waiting() + queue.resources.inUse());
     }
 
     private long free(String resource) {

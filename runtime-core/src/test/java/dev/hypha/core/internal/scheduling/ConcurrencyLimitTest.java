@@ -30,7 +30,7 @@ class ConcurrencyLimitTest {
     }
 
     private String reason() {
-        return function.profile.limit().reached().orElseThrow().reason();
+        return function.profile.limit.reached().orElseThrow().reason();
     }
 
     @ParameterizedTest
@@ -285,8 +285,8 @@ class ConcurrencyLimitTest {
 
     @Test
     void aFullHeapHalvesAlsoTheCallsThatPassTheLimitUntilItIsForgotten() {
-        worker.queue.limits().slowStart(false);
-        assertEquals(10, worker.queue.limits().heapWasFull(function.profile, 20, true, 0));
+        worker.queue.limits.slowStart(false);
+        assertEquals(10, worker.queue.limits.watch(function.profile, 0).limit.halve(20, true, 0));
         worker.spawn(function, 100, new WaitsUntil(() -> function.mostAtOnce >= 100));
         worker.pass(400);
         assertEquals(10, function.running);
@@ -303,7 +303,7 @@ class ConcurrencyLimitTest {
         worker.spawn(function, 100, new Waits(1));
         worker.finish();
 
-        assertFalse(function.profile.limit().applies());
+        assertFalse(function.profile.quick.needTurns());
     }
 
     @Test
@@ -378,29 +378,29 @@ class ConcurrencyLimitTest {
 
     @Test
     void quickCallsMayPileUpOnceThatHasProvedHarmless() {
-        ConcurrencyLimit limit = function.profile.limit();
+        QuickCalls calls = function.profile.quick;
         for (boolean isFirst : new boolean[] {true, false}) {
             worker.spawn(function, 100, new Waits(1));
             worker.finish();
-            IntStream.range(0, 20).forEach(_ -> limit.beginQuickCall());
-            assertEquals(isFirst, limit.applies());
-            IntStream.range(0, 20).forEach(_ -> limit.endQuickCall());
+            IntStream.range(0, 20).forEach(_ -> calls.begin());
+            assertEquals(isFirst, calls.needTurns());
+            IntStream.range(0, 20).forEach(_ -> calls.end());
         }
     }
 
     @ParameterizedTest
     @CsvSource({"100, 9", "200000, 100"})
     void callsThatBlockAfterQuickOnesBringTheLimitBack(int quick, int blockedMax) {
-        ConcurrencyLimit limit = function.profile.limit();
+        QuickCalls calls = function.profile.quick;
         worker.spawn(function, 100, new Waits(1));
         worker.finish();
         int begun = 0;
-        while (!limit.applies()) {
+        while (!calls.needTurns()) {
             atMost(quick + blockedMax, ++begun);
-            if (limit.countsQuickCall(begun)) {
-                limit.beginQuickCall();
+            if (calls.counts(begun)) {
+                calls.begin();
                 if (begun <= quick) {
-                    limit.endQuickCall();
+                    calls.end();
                 }
             }
         }

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Workloads that each fail without one rule of the [LimitEstimate]. A rule that no workload needs should go. Times
-/// are virtual milliseconds.
+/// Workloads that each fail without one rule of the [ConcurrencyLimit]. A rule that no workload needs should go.
+/// Times are virtual milliseconds.
 class LimitRulesTest {
     private static final Step[] THUMBNAIL = {new Waits(300), new Allocates(36), new Computes(200)};
 
@@ -168,7 +168,7 @@ class LimitRulesTest {
         worker.spawn(function, 300, new Queries(1_000));
         worker.finish();
         assertBurstStartsIn(4_000, 3_000, new Waits(1_000));
-        assertFalse(function.profile.limit.estimate.onlyQueues(0));
+        assertFalse(function.profile.limit.onlyQueues(0));
     }
 
     @Test

@@ -32,7 +32,7 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
 
     @BeforeEach
     void leaveOutTheLimitsOfFunctions() {
-        queue.limits().slowStart(false);
+        queue.limits.slowStart(false);
     }
 
     @Override
@@ -171,8 +171,7 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
             for (int i = 0; i < callsPerSample; i++) {
                 function.countCall();
             }
-            queue.processors()
-                    .sampleUnmeasured(function, sample, MILLISECONDS.toNanos(20), new RunningLoad.Seen(2, begun), 2);
+            function.sampled(sample, (long) (queue.processors.speed(2) * MILLISECONDS.toNanos(20) * 2), 2, begun);
         }
         return function.computes();
     }
@@ -222,14 +221,14 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
     @Test
     void librariesAndAbandonedCallsCountButLeaveOneProcessor() {
         Ticket<String> worker = ticket("graph", new FunctionProfile("work", true, false), 0, 0);
-        queue.processors().watch(worker, now, false, now);
+        queue.processors.watch(worker, now, false, now);
         pass(40);
         arrive("a", 5, render);
         assertEquals(List.of("a1"), running);
-        queue.processors().abandon(tickets.get("a1"));
+        tickets.get("a1").usage().abandon();
         pass(40);
         assertEquals(List.of("a1", "a2"), running);
-        assertEquals(List.of("a1"), queue.processors().abandoned());
+        assertEquals(List.of("a1"), queue.processors.abandoned());
     }
 
     @Test
@@ -261,7 +260,7 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
         arrive("a", 1, pooled);
         arrive("b", 1, render);
 
-        assertEquals(2, queue.processors().computing());
-        assertEquals(1, queue.processors().computingOnCarriers());
+        assertEquals(2, queue.processors.computing());
+        assertEquals(1, queue.processors.computingOnCarriers());
     }
 }

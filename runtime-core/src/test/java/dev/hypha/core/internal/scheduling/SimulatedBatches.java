@@ -248,7 +248,7 @@ final class SimulatedBatches {
         private void end(Call call) {
             change(() -> running.remove(call));
             queue.leave(call.ticket, now);
-            queue.slots().giveBack();
+            queue.slots.giveBack();
             queue.advance(now);
             send(() -> {
                 call.caller.loads[index]--;

@@ -165,8 +165,8 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
 
     /// A node measures a call of a function that is not known to compute only when it finds it computing.
     private void measure(Call call) {
-        queue.processors()
-                .watch(call.ticket, call.started, now() - call.started > MILLISECONDS.toNanos(TICK_MILLIS), now());
+        queue.processors.watch(
+                call.ticket, call.started, now() - call.started > MILLISECONDS.toNanos(TICK_MILLIS), now());
     }
 
     private long busy() {
@@ -228,7 +228,7 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
         call.function.lastEnd = millis;
         open--;
         call.ended = millis;
-        queue.slots().giveBack();
+        queue.slots.giveBack();
         return true;
     }
 
