@@ -335,7 +335,7 @@ final class CalleeSession implements FrameHandler {
         forgetIfOver();
         inlets.onClosed(reason);
         voting.leftBy(connection);
-        if (interruption.closed() && !node.status().isClosed()) {
+        if (interruption.closed(reason) && !node.status().isClosed()) {
             orphans.callerDead(false);
         }
         orphans.closed(reason);

@@ -294,7 +294,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     @Override
     public void onClosed(CloseReason reason) {
         closed = true;
-        if (interruption.closed()) {
+        if (interruption.closed(reason)) {
             givenUp = true;
         }
         ErrorGuard.untilMemory(outgoing::onReadComplete); // the results of a read that broke off

@@ -117,7 +117,10 @@ final class LinkBreak {
     }
 
     /// Records the end of the connection, and returns whether a verdict has waited for it.
-    boolean closed() {
+    boolean closed(CloseReason why) {
+        if (isInterrupted && !isCaller) { // a caller logs the end of any connection
+            log("the connection of " + node.id() + " to " + peer() + " has ended: " + why.message());
+        }
         isClosed = true;
         isInterrupted = false;
         return isDeclaredDead;

@@ -15,7 +15,6 @@ import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.Hello;
 import dev.hypha.transport.TransportException;
-import dev.hypha.transport.internal.Causes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +106,7 @@ final class Peer implements AutoCloseable {
                 refused = e.isFinal();
                 turnedAway = e.isRefusal() && e.code() != TransportException.Code.WRONG_CLUSTER;
                 reachedNanos = null;
-                if (Causes.isRefusedByHost(e.getCause())) {
+                if (e.isRefusedByHost()) {
                     metNode().ifPresent(routing.undecided()::portRefuses);
                 }
                 failed(e);

@@ -1,5 +1,7 @@
 package dev.hypha.transport;
 
+import java.io.FileNotFoundException;
+import java.net.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /// Reports that a listener or a connection could not be opened. The message starts with the stable code and names the
@@ -87,6 +89,16 @@ public final class TransportException extends RuntimeException {
     /// @return false also if this side refuses the other
     public boolean isRefusal() {
         return byPeer;
+    }
+
+    /// Whether the host has answered that nothing listens at the endpoint.
+    ///
+    /// @return false if the host or its network could not be reached
+    public boolean isRefusedByHost() {
+        // An unreachable network gives the same class of exception.
+        return getCause() instanceof FileNotFoundException
+                || (getCause() instanceof ConnectException failed
+                        && String.valueOf(failed.getMessage()).matches("(?s).*(refused|error\\(-111\\)).*"));
     }
 
     /// The message without the endpoint.

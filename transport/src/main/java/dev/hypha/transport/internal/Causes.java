@@ -1,13 +1,11 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.transport.CloseReason;
-import java.io.FileNotFoundException;
-import java.net.ConnectException;
 import java.nio.channels.ClosedChannelException;
 import org.jspecify.annotations.Nullable;
 
 /// Describes the exceptions of sockets, some of which have no message.
-public final class Causes {
+final class Causes {
     private Causes() {}
 
     static String describe(Throwable cause) {
@@ -21,12 +19,5 @@ public final class Causes {
     /// The reason for a socket that has ended without a farewell.
     static CloseReason ofBreak(@Nullable Throwable cause) {
         return new CloseReason(CloseReason.Kind.BROKEN, cause == null ? "the peer is gone" : describe(cause));
-    }
-
-    /// Whether a host has answered that nothing listens. An unreachable network gives the same class of exception.
-    public static boolean isRefusedByHost(@Nullable Throwable cause) {
-        return cause instanceof FileNotFoundException
-                || (cause instanceof ConnectException
-                        && String.valueOf(cause.getMessage()).matches("(?s).*(refused|error\\(-111\\)).*"));
     }
 }

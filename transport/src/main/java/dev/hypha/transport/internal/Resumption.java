@@ -222,7 +222,7 @@ final class Resumption implements ResumingLink.Listener {
     }
 
     private void failed(TransportException e) {
-        if (Causes.isRefusedByHost(e.getCause())) {
+        if (e.isRefusedByHost()) {
             refusingSinceNanos = Objects.requireNonNullElse(refusingSinceNanos, System.nanoTime());
             if (since(refusingSinceNanos).compareTo(REFUSING_MAX) >= 0) {
                 setup.admission().resumable().processIsGone(peer(), "nothing listens at its address any more");
