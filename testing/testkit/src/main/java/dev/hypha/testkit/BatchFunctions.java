@@ -52,4 +52,10 @@ final class BatchFunctions {
         Probe.named(probe).mark(name + " " + task.attempt() + " " + task.node().name());
         Probe.named(probe).awaitOpen();
     }
+
+    /// The same without a slow start, in which calls move to the node whose limit happens to grow first.
+    @DistributedFunction(maxPerNode = 100)
+    static void together(String probe, String name) throws InterruptedException {
+        attempts(probe, name);
+    }
 }

@@ -96,7 +96,7 @@ abstract class BatchesSuite extends ContractSuite {
         ClusterFixture cluster = severalWorkers(patient(2));
         for (int round = 0; round < 5; round++) {
             Probe probe = probe();
-            var calls = many(100, _ -> spawn(cluster, BatchFunctionsCalls.attempts(probe.name(), "call")));
+            var calls = many(100, _ -> spawn(cluster, BatchFunctionsCalls.together(probe.name(), "call")));
             probe.await("all calls", () -> probe.marks().size() == calls.size());
             probe.open();
             for (JoinHandle<Void> each : calls) {
