@@ -19,6 +19,7 @@ import dev.hypha.security.tls.TlsCredentials;
 import dev.hypha.security.tls.TlsEngines;
 import dev.hypha.security.tls.TlsOptions;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,13 +29,16 @@ import org.jspecify.annotations.Nullable;
 /// find this class by name, and its methods by reflection.
 ///
 /// Variants: none is TCP, `uds` a Unix socket, `inline` TCP with functions that run on the event loop, `uds-inline`
-/// both, `tls` TCP with mutual TLS by the fastest available implementation, `tls-jdk` by the JDK's.
+/// both, `tls` TCP with mutual TLS by the fastest available implementation, `tls-jdk` by the JDK's. `grace` and
+/// `tls-grace` have a reconnect grace.
 public final class PeersPlugin implements CallSystem {
-    private static final List<String> VARIANTS = List.of("", "uds", "inline", "uds-inline", "tls", "tls-jdk");
+    private static final List<String> VARIANTS =
+            List.of("", "uds", "inline", "uds-inline", "tls", "tls-jdk", "grace", "tls-grace");
 
     private final boolean unix;
     private final boolean inline;
     private final boolean tls;
+    private final boolean grace;
     private final TlsEngines engines;
     private @Nullable DistributedRuntime runtime;
 
@@ -48,6 +52,7 @@ public final class PeersPlugin implements CallSystem {
         unix = variant.startsWith("uds");
         inline = variant.endsWith("inline");
         tls = variant.startsWith("tls");
+        grace = variant.endsWith("grace");
         engines = variant.equals("tls-jdk") ? TlsEngines.jdk() : TlsEngines.best();
     }
 
@@ -79,6 +84,9 @@ public final class PeersPlugin implements CallSystem {
     private ClusterRuntimeBuilder builder(String name, Path directory) {
         ClusterRuntimeBuilder builder =
                 ClusterRuntime.builder().cluster("bench").node(name).authorizer(Authorizer.ALLOW_ALL);
+        if (grace) { // older releases, which also run this class, lack the method
+            builder.reconnectGrace(Duration.ofMinutes(5));
+        }
         return tls
                 ? builder.security(MutualTls.of(
                         CredentialSource.of(credentials(name, directory)), TlsOptions.DEFAULTS.withEngines(engines)))

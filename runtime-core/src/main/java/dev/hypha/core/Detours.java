@@ -7,12 +7,14 @@ import dev.hypha.core.internal.caller.HeldBack;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.transport.internal.ManagedConnection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Leads calls around a connection that is slow or interrupted. The timers look, and the connection's event loop acts.
@@ -25,8 +27,11 @@ import java.util.stream.Stream;
 final class Detours {
     private static final int TICKS_PER_LOOK = 5;
 
-    /// A slow connection keeps the calls that it sends in this time, and lags with twice as many.
-    private static final Duration KEPT = Duration.ofMillis(500);
+    /// A connection lags if it needs longer for its unwritten calls. It then keeps those of half this time.
+    private static final Duration LAG = Duration.ofSeconds(1);
+
+    /// Each call that moves takes a thread for a moment.
+    private static final int MOVES_PER_NODE_MAX = 1_024;
 
     /// After a shorter interruption, the callee itself confirms a cancellation.
     private static final Duration CANCEL_PATIENCE = Duration.ofSeconds(1);
@@ -53,7 +58,7 @@ final class Detours {
         List<CallerLink> all = links.get();
         for (CallerLink each : all) {
             each.interruption().look();
-            each.lags(connectionOf(each).sendingNanos() > 2 * KEPT.toNanos());
+            each.lags(connectionOf(each).spareBytes(LAG) < 0);
         }
         for (CallerLink each : all) {
             if (each.interruption().isAbsent() || each.interruption().hasLasted(CANCEL_PATIENCE)) {
@@ -81,11 +86,15 @@ final class Detours {
         final Destination node;
         long bytes;
         long load;
+        int moves;
 
         Room(Destination node) {
             this.node = node;
-            this.bytes =
-                    node.link != null ? node.link.outgoing().roomBytes() : node.isFull(Map.of()) ? 0 : Long.MAX_VALUE;
+            this.bytes = node.link != null
+                    ? Math.min(
+                            node.link.outgoing().roomBytes(),
+                            connectionOf(node.link).spareBytes(LAG))
+                    : node.isFull(Map.of()) ? 0 : Long.MAX_VALUE;
             this.load = node.load();
         }
 
@@ -98,27 +107,33 @@ final class Detours {
         List<Room> rooms = reachableApartFrom(link)
                 .map(Room::new)
                 .filter(each -> each.bytes > 0)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         if (!rooms.isEmpty()) {
             connectionOf(link)
-                    .withdraw(KEPT, frame -> frame instanceof SpawnedCall<?> call && divert(call, link, rooms));
+                    .withdraw(
+                            LAG.dividedBy(2),
+                            frame -> frame instanceof SpawnedCall<?> call && divert(call, link, rooms));
         }
     }
 
     /// With another strategy or with preferences, the program has said where it wants the call.
     private boolean divert(SpawnedCall<?> call, CallerLink link, List<Room> rooms) {
         Placement placement = call.call().placement();
-        if (Balancing.isBound(call)
+        if (rooms.isEmpty()
+                || Balancing.isBound(call)
                 || !(placement.strategy() instanceof Strategy.LeastLoaded)
                 || !placement.rules().preferred().isEmpty()) {
             return false;
         }
         Optional<Room> best = rooms.stream()
-                .filter(each -> each.bytes > 0 && balancing.mayTake(each.node, call))
+                .filter(each -> balancing.mayTake(each.node, call))
                 .min(Comparator.comparingDouble(Room::loadPerProcessor));
         best.ifPresent(room -> {
-            room.bytes -= HeldBack.sizeOf(call);
+            room.bytes = ++room.moves == MOVES_PER_NODE_MAX
+                    ? 0
+                    : room.bytes - Math.max(HeldBack.sizeOf(call), call.expectedBytes());
             room.load++;
+            rooms.removeIf(each -> each.bytes <= 0);
             call.extras().search().directTo(room.node.info().id());
             call.attemptFailed(FailedAttempt.TAKEN_BACK, link);
         });

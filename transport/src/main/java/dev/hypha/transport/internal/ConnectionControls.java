@@ -79,8 +79,8 @@ record ConnectionControls(
     }
 
     @Override
-    public long sendingNanos() {
-        return writes.sendingNanos();
+    public long spareBytes(Duration time) {
+        return writes.spareBytes(time);
     }
 
     @Override

@@ -81,9 +81,9 @@ public interface ManagedConnection {
         return false;
     }
 
-    /// How long the network will need for the frames that wait; 0 unless it is what they wait for.
-    default long sendingNanos() {
-        return 0;
+    /// How many bytes the network sends within a time, less those that wait. Any number, unless it is slow.
+    default long spareBytes(Duration time) {
+        return Long.MAX_VALUE;
     }
 
     /// Offers the unwritten frames to a taker, on the event loop, and forgets those that it takes. Nothing happens if

@@ -18,6 +18,7 @@ final class SendRate {
     private long bytes;
     private long waitedNanos;
     private long waitingSinceNanos;
+    private long lastWaitNanos;
     private volatile boolean waits;
 
     void wrote(long count) {
@@ -29,12 +30,16 @@ final class SendRate {
     }
 
     void beginsToWait(long now) {
+        if (waitedNanos > 0 && now - lastWaitNanos >= MEMORY_NANOS) { // what it has shown then may be over
+            waitedNanos = 0;
+        }
         waitingSinceNanos = now;
         waits = true;
     }
 
     void endsToWait(long now) {
         waitedNanos += now - waitingSinceNanos;
+        lastWaitNanos = now;
         waits = false;
     }
 
@@ -42,9 +47,10 @@ final class SendRate {
         return waits;
     }
 
-    /// The time that a byte takes; 0 unless the writer waits, and has done so for long enough to tell.
+    /// The time that a byte takes; 0 unless the writer has recently waited for long enough to tell.
     double nanosPerByte(long now) {
-        long nanos = waits ? waitedNanos + now - waitingSinceNanos : 0;
+        long nanos =
+                waits ? waitedNanos + now - waitingSinceNanos : now - lastWaitNanos < MEMORY_NANOS ? waitedNanos : 0;
         return nanos < EVIDENCE_NANOS ? 0 : (double) nanos / Math.max(1, bytes);
     }
 

@@ -113,9 +113,12 @@ final class WriteQueue {
         return outbox.queuedBytes();
     }
 
-    /// As [ManagedConnection#sendingNanos].
-    long sendingNanos() {
-        return rate.waits() ? (long) (rate.nanosPerByte(System.nanoTime()) * outbox.unsentBytes()) : 0;
+    /// As [ManagedConnection#spareBytes].
+    long spareBytes(Duration time) {
+        double nanosPerByte = rate.nanosPerByte(System.nanoTime());
+        return nanosPerByte == 0 || (!rate.waits() && outbox.lacksCredit())
+                ? Long.MAX_VALUE
+                : (long) (time.toNanos() / nanosPerByte) - outbox.unsentBytes();
     }
 
     /// As [ManagedConnection#withdraw]. Called on the event loop, which is the owner while it waits for the socket.
