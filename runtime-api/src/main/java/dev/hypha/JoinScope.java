@@ -211,6 +211,26 @@ public interface JoinScope<R> extends AutoCloseable {
         throw new UnsupportedOperationException(getClass().getName() + " cannot remember results");
     }
 
+    /// Lets idle workers run a copy of the last slow calls, so that one slow machine does not hold up a batch.
+    /// Must be called before the first call is spawned.
+    ///
+    /// A call gets at most one copy: when no call of the scope waits, and it has run several times as long as the
+    /// median of its function. The first success is the outcome, and cancels the other, for which [#close] waits.
+    /// If both fail, the outcome is the original's failure. The two share one handle and one deadline, and count
+    /// as one call.
+    ///
+    /// They run at the same time, so spawning a function that is not `idempotent` throws an
+    /// `IllegalArgumentException`. A call gets no copy if it has an idempotency key, uses [Call#resuming], names
+    /// its node, or has a strategy other than the default or `near`.
+    ///
+    /// @return this scope
+    /// @throws IllegalStateException if the scope has spawned a call
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default JoinScope<R> speculate() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot copy slow calls; use Call.timeLimit");
+    }
+
     /// How many results have come from the folder of [#remember]. [#counts] includes them as successes.
     ///
     /// @return the number so far

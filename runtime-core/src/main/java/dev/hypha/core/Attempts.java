@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.core.internal.caller.CallerState;
+import dev.hypha.core.internal.caller.RepeatedArguments;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.OutcomeFrame;
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Starts an attempt of a spawned call where the [Dispatcher] has placed it: on this node, or over a link.
 final class Attempts {
+    final RepeatedArguments repeatedArguments = new RepeatedArguments();
+
     private final NodeBase node;
     private final Executions executions;
 

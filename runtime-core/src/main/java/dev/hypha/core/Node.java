@@ -287,6 +287,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         return new Scope<>(
                 this,
                 this::spawn,
+                () -> new Speculation<>(parts.dispatcher()),
                 base.units()::codecOf,
                 window,
                 spec.options().cancelGrace(),

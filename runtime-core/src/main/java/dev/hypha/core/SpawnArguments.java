@@ -1,6 +1,8 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.EncodedArguments;
+import dev.hypha.core.internal.caller.RepeatedArguments;
 import dev.hypha.core.internal.code.InlineValues;
 import dev.hypha.core.internal.code.Isolation;
 import dev.hypha.core.internal.code.Unit;
@@ -36,6 +38,28 @@ final class SpawnArguments {
         }
     }
 
+    /// Gives a new call the arguments that an idempotent one had at `spawn`. That one must have been placed.
+    ///
+    /// @return false if they cannot be read, as when that call has just ended and released them
+    static boolean copy(SpawnedCall<?> from, SpawnedCall<?> to) {
+        FunctionDescriptor<?, ?> function = from.call().function();
+        if (function.traits().argumentsImmutable()) {
+            return true;
+        }
+        @Nullable EncodedArguments encoded = from.encoded;
+        @Nullable Object saved = from.known().savedArguments();
+        try {
+            if (encoded != null) {
+                to.extras().saveArguments(encoded.decode(function, from.origin().values()));
+            } else if (saved != null) {
+                to.extras().saveArguments(from.origin().isolation().arguments(function, saved));
+            }
+            return encoded != null || saved != null;
+        } catch (RuntimeException | OutOfMemoryError e) {
+            return false;
+        }
+    }
+
     /// Returns the arguments of a call as a unit's function needs them.
     @SuppressWarnings("ReferenceEquality") // descriptors are equal by identity
     static Object forUnit(Unit unit, FunctionDescriptor<?, ?> function, SpawnedCall<?> call) {
@@ -55,7 +79,7 @@ final class SpawnArguments {
                     : unit.isolation().arguments(call.call().function(), of(call));
         }
         WireWriter out = Isolation.writer(call.origin().values());
-        write(call, out, null);
+        encode(call, out, null);
         return function.readArguments(new WireReader(unit.values(), out.buffer().flip()));
     }
 
@@ -83,8 +107,23 @@ final class SpawnArguments {
         call.encoded = new EncodedArguments(body, agreed);
     }
 
-    @SuppressWarnings("unchecked") // the call was made with this function's own argument record
+    /// Encodes the arguments for another node.
     static void write(SpawnedCall<?> call, WireWriter out, @Nullable ValueCodec agreed) {
+        int start = out.buffer().position();
+        encode(call, out, agreed);
+        int bytes = out.buffer().position() - start;
+        if (bytes >= RepeatedArguments.BYTES_MIN && CallerState.attempt(call.state()) == 0) { // no retry or move
+            RepeatedArguments repeated = call.dispatcher.attempts().repeatedArguments;
+            repeated.sent(
+                    call.call().function().name(),
+                    of(call),
+                    bytes,
+                    call.origin().valuesFor(agreed));
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the call was made with this function's own argument record
+    private static void encode(SpawnedCall<?> call, WireWriter out, @Nullable ValueCodec agreed) {
         ((FunctionDescriptor<Object, ?>) call.call().function())
                 .writeArguments(of(call), call.origin().writer(out, agreed));
     }

@@ -26,6 +26,7 @@ import dev.hypha.placement.internal.SpreadCounts;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.TimedCall;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.internal.ManagedConnection;
@@ -40,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// One object is the handle, the frame that is sent, and the entry in the link's table, so that a call allocates
 /// little else. A separate object for the outcome makes empty local calls about 4 % slower.
-sealed class SpawnedCall<R> extends ChildCall<R> implements ManagedConnection.Movable, IdRing.Entry, SpreadCounts.Holder
-        permits HostedCall {
+sealed class SpawnedCall<R> extends ChildCall<R>
+        implements ManagedConnection.Movable, IdRing.Entry, SpreadCounts.Holder, TimedCall permits HostedCall {
     static final Failure CANCELLED = new Failure.Cancelled(false, false);
 
     private static final VarHandle STATE = Fields.handle(MethodHandles.lookup(), "state", long.class);
@@ -123,6 +124,9 @@ sealed class SpawnedCall<R> extends ChildCall<R> implements ManagedConnection.Mo
             Failed<R> outcome = failure != null && CallerState.hasEnded(after) && !CallerState.hasEnded(before)
                     ? new Failed<>(call(), known().history().outcome(event, before, failure, timeout()))
                     : null;
+            if (!observer.equals(SpawnObserver.NONE) && CallerState.mayRun(after) && !CallerState.mayRun(before)) {
+                observer.starts(); // first, so that whoever sees the state has its time
+            }
             if (STATE.compareAndSet(this, before, after)) {
                 if (outcome != null) {
                     publish(outcome);
@@ -415,6 +419,11 @@ sealed class SpawnedCall<R> extends ChildCall<R> implements ManagedConnection.Mo
     @Override
     public boolean waitsToStart() {
         return !CallerState.mayRun(state);
+    }
+
+    @Override
+    public long nanosSinceStart() {
+        return observer.nanosSinceStart();
     }
 
     boolean isCancelRequested() {

@@ -185,6 +185,14 @@ public abstract class RuntimeContract {
     }
 
     @Nested
+    final class Speculation extends SpeculationSuite {
+        @Override
+        ClusterFixture start(FixtureSpec spec) {
+            return RuntimeContract.this.start(spec);
+        }
+    }
+
+    @Nested
     final class PacedScopes extends PacedScopesSuite {
         @Override
         ClusterFixture start(FixtureSpec spec) {

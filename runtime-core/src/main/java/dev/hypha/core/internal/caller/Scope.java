@@ -31,6 +31,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A scope of a node: spawns calls, and reads their outcomes from [ScopeCalls].
@@ -38,12 +39,13 @@ public final class Scope<R> implements JoinScope<R> {
     private static final String CLOSED = "the scope is cancelled or closed and spawns no more";
 
     private final DistributedRuntime node;
-    private final Spawner<R> spawning;
+    private final Supplier<Spawner<R>> speculation;
     private final Function<Call<?>, ValueCodec> codecs;
     private final ScopeCalls<R> calls;
     private final ScopeInputs waitingInputs;
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
+    private Spawner<R> spawning;
     private TimeLimit limit = TimeLimit.NONE;
     private boolean awaitsFunctions = true;
     private @Nullable StartRate rate;
@@ -57,6 +59,7 @@ public final class Scope<R> implements JoinScope<R> {
     public Scope(
             DistributedRuntime node,
             Spawner<R> spawning,
+            Supplier<Spawner<R>> speculation,
             Function<Call<?>, ValueCodec> codecs,
             ScopeWindow window,
             Duration cancelGrace,
@@ -64,6 +67,7 @@ public final class Scope<R> implements JoinScope<R> {
         this.waitingInputs = waitingInputs;
         this.codecs = codecs;
         this.spawning = spawning;
+        this.speculation = speculation;
         this.node = node;
         this.calls = new ScopeCalls<>(window, cancelGrace);
         this.common = calls.new Batch<>();
@@ -310,6 +314,15 @@ public final class Scope<R> implements JoinScope<R> {
                     "the folder of a scope must be set once, before its first call, was " + folder);
         }
         results = new RememberedResults(folder, codecs);
+        return this;
+    }
+
+    @Override
+    public JoinScope<R> speculate() {
+        if (calls.counts().spawned() > 0) {
+            throw new IllegalStateException("speculate() must be called before the first call of a scope");
+        }
+        spawning = speculation.get();
         return this;
     }
 

@@ -11,7 +11,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// How many calls a scope may hold. An adaptive window keeps about as many calls waiting as have started, so that
-/// nodes always find more when they can run more. Guarded by its [ScopeCalls].
+/// nodes always find more when they can run more. Calls on their way to a node and back count as started, so it
+/// covers the round trip too. Guarded by its [ScopeCalls].
 public final class ScopeWindow {
     /// Longer than a node takes to report that a call waits.
     static final Duration STEP = Duration.ofMillis(50);

@@ -17,6 +17,9 @@ public final class SpawnObserver {
     /// The position of the current attempt in a trace.
     private volatile @Nullable TraceContext trace;
 
+    /// Published by the change of the call's state that follows.
+    private long startNanos;
+
     public SpawnObserver(CallListener listener) {
         this.listener = listener;
     }
@@ -35,6 +38,15 @@ public final class SpawnObserver {
     @Nullable
     public TraceContext trace() {
         return trace;
+    }
+
+    /// Records that the current attempt may run from now on.
+    public void starts() {
+        startNanos = System.nanoTime();
+    }
+
+    public long nanosSinceStart() {
+        return System.nanoTime() - startNanos;
     }
 
     public void refused(Failure why) {

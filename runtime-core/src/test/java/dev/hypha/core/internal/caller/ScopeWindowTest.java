@@ -1,7 +1,12 @@
 package dev.hypha.core.internal.caller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 /// The rules of a window that adapts.
@@ -26,6 +31,33 @@ class ScopeWindowTest {
         assertEquals(2_008, heldWithRoomFor(1_000));
         assertEquals(12, heldWithRoomFor(2));
         assertEquals(65_536, heldWithRoomFor(1_000_000));
+    }
+
+    /// A call is on its way for a round trip, waits, and then has its consent for a round trip and one step of work.
+    @Test
+    void itCoversTheRoundTrip() {
+        int processors = 24;
+        for (int roundTripSteps : List.of(1, 2, 10)) {
+            ScopeWindow far = ScopeWindow.adaptive(_ -> false);
+            Queue<Integer> sent = new ArrayDeque<>(Collections.nCopies(roundTripSteps, 0));
+            Queue<Integer> consented = new ArrayDeque<>(Collections.nCopies(roundTripSteps + 1, 0));
+            int held = 0;
+            int queued = 0;
+            long ended = 0;
+            for (int step = 0; step < 300; step++) {
+                ended += consented.element();
+                held -= consented.remove();
+                queued += sent.remove();
+                int starts = Math.min(queued, processors);
+                assertTrue(step < 100 || starts == processors, "a processor is idle in step " + step);
+                queued -= starts;
+                consented.add(starts);
+                far.adapt(held - queued, ended);
+                int spawns = Math.max(0, far.size() - held);
+                sent.add(spawns);
+                held += spawns;
+            }
+        }
     }
 
     @Test

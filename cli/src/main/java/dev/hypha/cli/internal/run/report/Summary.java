@@ -10,6 +10,7 @@ import dev.hypha.spi.CallListener;
 import dev.hypha.spi.OutcomeKind;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.TraceContext;
+import dev.hypha.spi.internal.TimedCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +34,7 @@ public final class Summary implements RuntimeListener {
     private final LongAdder spawned = new LongAdder();
     private final LongAdder retries = new LongAdder();
     private final LongAdder remembered = new LongAdder();
+    private final SlowWorkers slowWorkers = new SlowWorkers();
     private long begunNanos;
 
     private record Failures(String cause, long count, String first) {}
@@ -69,6 +71,10 @@ public final class Summary implements RuntimeListener {
             @Override
             public void ended(OutcomeKind kind, Optional<Failure> failure) {
                 count(kind, worker.filter(_ -> failure.map(Failure::mayHaveRun).orElse(true)));
+                // A call of a scope that speculates is not timed: it has the remedy already.
+                if (failure.isEmpty() && worker.isPresent() && handle instanceof TimedCall timed) {
+                    countTime(handle.call(), worker.get(), timed.nanosSinceStart());
+                }
                 if (kind != OutcomeKind.CANCELLED) {
                     failure.ifPresent(it -> countCause(handle.call(), it));
                 }
@@ -79,6 +85,10 @@ public final class Summary implements RuntimeListener {
     private synchronized void count(OutcomeKind kind, Optional<NodeId> worker) {
         outcomes.merge(kind, 1L, Long::sum);
         worker.ifPresent(it -> shares.merge(it.name(), 1L, Long::sum));
+    }
+
+    private synchronized void countTime(Call<?> call, NodeId worker, long nanos) {
+        slowWorkers.succeeded(call.function().name(), worker.name(), nanos);
     }
 
     /// Messages often contain the input, so they are no part of the cause.
@@ -113,6 +123,7 @@ public final class Summary implements RuntimeListener {
         String row = "%-" + nameWidth + "s  %" + Messages.number(total).length() + "s  %3.0f %%";
         shares.forEach((worker, calls) ->
                 lines.add(String.format(Locale.ROOT, row, worker, Messages.number(calls), 100.0 * calls / total)));
+        lines.addAll(slowWorkers.lines());
         causes.values().stream()
                 .sorted(Comparator.comparingLong(Failures::count).reversed())
                 .limit(CAUSES_SHOWN)

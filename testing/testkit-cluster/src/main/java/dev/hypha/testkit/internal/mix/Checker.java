@@ -112,8 +112,8 @@ public final class Checker {
                         "a result that no run returned");
                 continue;
             }
-            boolean ran =
-                    call.all(Kind.STARTED).stream().anyMatch(each -> each.task().equals(spawn.task()));
+            boolean ran = call.all(Kind.STARTED).stream()
+                    .anyMatch(each -> each.task().equals(spawn.task()) || isCopy(each, call));
             require(
                     !ran || outcome.kind() == Kind.FAILED,
                     call,
@@ -133,6 +133,16 @@ public final class Checker {
         boolean mayMove = plan.has(Feature.CHECKPOINTS) && around.any(CHANGED_WORKERS);
         // An idempotent run that a drain has cancelled uses no attempt.
         long cutOff = around.any(CUT_OFF) ? Math.max(call.stops("CANCELLED"), drainsThatName(call)) : 0;
+        require(
+                call.all(Kind.STARTED).stream()
+                                .filter(each -> isCopy(each, call))
+                                .map(CallEvent::task)
+                                .distinct()
+                                .count()
+                        <= 1,
+                call,
+                Invariant.AT_MOST_ONCE,
+                "more than one copy");
         Set<String> seen = new HashSet<>();
         for (CallEvent start : call.all(Kind.STARTED)) {
             require(
@@ -146,6 +156,15 @@ public final class Checker {
                     Invariant.AT_MOST_ONCE,
                     "too many attempts");
         }
+    }
+
+    /// A copy is a task that the caller has not spawned itself.
+    private static boolean isCopy(CallEvent run, CallHistory call) {
+        List<CallEvent> spawns = call.all(Kind.SPAWNED);
+        return call.plan().has(Feature.SPECULATION)
+                && !call.plan().has(Feature.KEYS)
+                && !spawns.isEmpty()
+                && !spawns.getFirst().task().equals(run.task());
     }
 
     private void checkKey(CallHistory call) {

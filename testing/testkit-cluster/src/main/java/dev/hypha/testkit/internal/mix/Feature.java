@@ -53,7 +53,9 @@ public enum Feature {
     /// Its result has up to 2 MB.
     LARGE_RESULTS(6),
     /// Its caller overwrites the argument after `spawn`.
-    CHANGED_ARGUMENTS(2);
+    CHANGED_ARGUMENTS(2),
+    /// It is a slow call of a scope that speculates, and so may get a copy.
+    SPECULATION(4);
 
     /// One call in so many has it, unless the mix stresses it.
     final int oneIn;
@@ -65,7 +67,7 @@ public enum Feature {
     /// Few mixes have what takes much time. Most sleep, as calls would otherwise hardly overlap.
     int percentOfMixes() {
         return switch (this) {
-            case LONG, STUBBORN, LARGE_RESULTS -> 8;
+            case LONG, STUBBORN, LARGE_RESULTS, SPECULATION -> 8;
             case SLEEPING -> 80;
             default -> 45;
         };

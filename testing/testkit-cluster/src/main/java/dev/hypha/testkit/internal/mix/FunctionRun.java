@@ -93,6 +93,9 @@ final class FunctionRun {
         } else if (plan.name().endsWith(Plan.WRITER)) {
             ChannelTransfer.write(task, plan);
         }
+        if (plan.has(Feature.SPECULATION)) {
+            Thread.sleep(plan.delay(task.node().name())); // so either run may be the first to end
+        }
         if (plan.has(Feature.COMPUTING)) {
             Reporter.host().compute(plan.work());
         } else if (plan.work().isPositive()) {

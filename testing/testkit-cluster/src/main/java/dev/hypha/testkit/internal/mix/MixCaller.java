@@ -88,12 +88,15 @@ public final class MixCaller {
         }
 
         Optional<JoinHandle<?>> start() throws InterruptedException {
+            if (plan.has(Feature.SCOPES)) {
+                return Optional.of(inScope());
+            }
             reporter.tell(Kind.SPAWNING, plan.features().toString());
             if (plan.has(Feature.DETACHED)) {
                 spawned(runtime.detach(call));
                 return Optional.empty();
             }
-            return Optional.of(plan.has(Feature.SCOPES) ? inScope() : watch(runtime.spawn(call)));
+            return Optional.of(watch(runtime.spawn(call)));
         }
 
         private JoinHandle<R> inScope() throws InterruptedException {
@@ -104,9 +107,13 @@ public final class MixCaller {
                 if (plan.has(Feature.RATES)) {
                     var _ = scope.rate(50, Duration.ofSeconds(1));
                 }
+                if (plan.has(Feature.SPECULATION)) {
+                    runQuickCalls(scope.speculate());
+                }
+                reporter.tell(Kind.SPAWNING, plan.features().toString());
                 JoinHandle<R> handle = watch(scope.spawn(call));
                 if (plan.number("leaves early", 2) == 0) {
-                    Reporter.host().awaitChance(plan.moment("scope"));
+                    Reporter.host().awaitChance(plan.end("scope"));
                 } else {
                     var _ = scope.next();
                 }
@@ -114,6 +121,15 @@ public final class MixCaller {
             } finally {
                 closed.set(true);
                 reporter.tell(Kind.SCOPE_CLOSED);
+            }
+        }
+
+        @SuppressWarnings("unchecked") // the scope's call has the same function
+        private void runQuickCalls(JoinScope<R> scope) throws InterruptedException {
+            Call<R> quick = (Call<R>) MixFunctionsCalls.idempotent(0, Plan.QUICK, new byte[0]);
+            for (int i = 0; i < 3; i++) {
+                var _ = scope.spawn(quick.within(Duration.ofMillis(200))); // else each waits long for a lost worker
+                var _ = scope.next();
             }
         }
 
@@ -129,7 +145,7 @@ public final class MixCaller {
             beside(() -> tellOutcome(handle));
             if (plan.has(Feature.CANCELS)) {
                 beside(() -> {
-                    Reporter.host().awaitChance(plan.moment("cancel"));
+                    Reporter.host().awaitChance(plan.end("cancel"));
                     handle.cancel();
                     reporter.of(handle.id()).tell(Kind.CANCELLED);
                     tellOutcome(handle); // a second reading, which must agree

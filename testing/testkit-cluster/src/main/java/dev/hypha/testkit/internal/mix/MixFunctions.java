@@ -42,6 +42,6 @@ public final class MixFunctions {
 
     @DistributedFunction(idempotent = true, checkpoint = Step.class)
     static byte[] idempotent(long seed, String call, byte[] argument) throws InterruptedException {
-        return mutable(seed, call, argument);
+        return call.equals(Plan.QUICK) ? argument : mutable(seed, call, argument);
     }
 }

@@ -20,6 +20,7 @@ import static dev.hypha.testkit.internal.mix.Feature.RESOURCES;
 import static dev.hypha.testkit.internal.mix.Feature.RETRIES;
 import static dev.hypha.testkit.internal.mix.Feature.SCOPES;
 import static dev.hypha.testkit.internal.mix.Feature.SLEEPING;
+import static dev.hypha.testkit.internal.mix.Feature.SPECULATION;
 import static dev.hypha.testkit.internal.mix.Feature.TIME_LIMITS;
 import static dev.hypha.testkit.internal.mix.Feature.UNINTERRUPTIBLE;
 
@@ -44,6 +45,12 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
     /// The start of the name of a call that only computes, so that its node learns this of the function.
     public static final String LESSON = "lesson";
 
+    /// The name of the calls that show a scope how quick their function usually is. They report nothing.
+    static final String QUICK = "quick";
+
+    /// After about this time, a call with [Feature#SPECULATION] gets its copy.
+    private static final Duration UNTIL_COPY = Duration.ofMillis(150);
+
     private static final int DEPTH_MAX = 2;
 
     /// Removes the features that do not go together.
@@ -57,8 +64,14 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         if (drawn.contains(NON_BLOCKING)) {
             drawn.retainAll(EnumSet.of(NON_BLOCKING, PRIORITIES, DEADLINES, CANCELS, DETACHED, KEYS, SCOPES));
         }
+        if (drawn.contains(SPECULATION)) {
+            drawn.addAll(EnumSet.of(SCOPES, RETRIES));
+            drawn.remove(DETACHED);
+        }
         // An attempt of these may run twice, and its children would then share their names.
-        boolean mayRepeat = drawn.contains(KEYS) || (drawn.contains(DETACHED) && drawn.contains(RETRIES));
+        boolean mayRepeat = drawn.contains(KEYS)
+                || drawn.contains(SPECULATION)
+                || (drawn.contains(DETACHED) && drawn.contains(RETRIES));
         if (mayRepeat || name.chars().filter(each -> each == '/').count() >= DEPTH_MAX) {
             drawn.removeAll(EnumSet.of(NESTED, CHANNELS));
         }
@@ -128,6 +141,16 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         return Mix.moment(mix.random(name, purpose));
     }
 
+    /// A moment for what ends the call. With [Feature#SPECULATION], it often meets the copy.
+    Duration end(String purpose) {
+        return moment(purpose).plus(delay(purpose));
+    }
+
+    /// How much later something happens because of [Feature#SPECULATION].
+    Duration delay(String purpose) {
+        return has(SPECULATION) ? UNTIL_COPY.multipliedBy(number("delay of " + purpose, 3)) : Duration.ZERO;
+    }
+
     int number(String purpose, int bound) {
         return mix.random(name, purpose).nextInt(bound);
     }
@@ -156,7 +179,7 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
 
     /// Often the time of the work, so that it meets the function's end.
     private Duration allowed(String purpose) {
-        return work().isPositive() && number("close " + purpose, 4) == 0 ? work() : moment(purpose);
+        return work().isPositive() && number("close " + purpose, 4) == 0 ? work() : end(purpose);
     }
 
     /// Returns how many attempts its policy allows.
