@@ -48,7 +48,8 @@ final class LinkBreak {
     void interrupted(CloseReason why) {
         changedNanos = System.nanoTime();
         isInterrupted = true;
-        log("HYP-NET-017 the connection of " + node.id() + " to " + peer() + " is interrupted (" + why.message()
+        log("HYP-NET-017 the connection of " + node.id() + " to " + peer() + " is interrupted ("
+                + (why.kind() == CloseReason.Kind.BROKEN ? "its socket was reset or closed" : "it does not answer")
                 + "); its calls wait for up to " + Durations.text(managed.grace()));
         if (why.kind() == CloseReason.Kind.SILENT) {
             becomeAbsent();
