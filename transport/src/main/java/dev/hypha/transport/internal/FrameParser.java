@@ -249,6 +249,7 @@ final class FrameParser {
             if (more) {
                 throw new ProtocolException("a chunk on the control lane");
             }
+            traffic.received(sizeOf(end - start));
             hand(type, flags, lane, id, 0, current, body.clear().position(start).limit(end));
             return;
         }
@@ -259,6 +260,7 @@ final class FrameParser {
         if (known == null && !more) {
             long size = sizeOf(end - start);
             sink.onDataStarted(size);
+            traffic.received(size);
             hand(
                     type,
                     flags,
@@ -297,15 +299,16 @@ final class FrameParser {
         }
         message.check(type, flags & FrameLayout.FLAGS_MASK, (flags & FrameLayout.FLAG_MORE) != 0, length);
         message.makeRoom();
+        traffic.receivedChunk(length);
         return message;
     }
 
     private void handWhole(Reassembly.Message message) {
         reassembly.finish(message);
         int total = message.total;
+        traffic.received(FrameLayout.HEADER_BYTES);
         try {
             if (!message.kept) {
-                traffic.received(sizeOf(total));
                 sink.onSkipped(message.id, sizeOf(total));
                 return;
             }
@@ -328,7 +331,6 @@ final class FrameParser {
     }
 
     private void hand(byte type, int flags, byte lane, long id, long size, ByteBuf bytes, ByteBuffer content) {
-        traffic.received(sizeOf(content.remaining()));
         frame.set(type, flags, lane, id, size, bytes, content);
         sink.onFrame(frame);
     }

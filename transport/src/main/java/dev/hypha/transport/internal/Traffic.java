@@ -46,6 +46,11 @@ final class Traffic {
         bytesReceived += bytes;
     }
 
+    /// Counts a part of a frame's body, so that a slow link does not seem idle until the last part.
+    void receivedChunk(long bytes) {
+        bytesReceived += bytes;
+    }
+
     void interrupted() {
         isInterrupted = true;
     }

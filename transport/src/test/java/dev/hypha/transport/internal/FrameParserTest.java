@@ -171,6 +171,33 @@ class FrameParserTest {
                 collector.skipped.stream().sorted().toList());
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void bytesCountOnceAndBeforeTheirMessageIsComplete(long seed) {
+        Random random = new Random(seed);
+        List<Seen> sent = new ArrayList<>();
+        ByteBuf stream = stream(random, sent);
+        Collector collector = new Collector(random);
+        collector.sizeMax = 200_000;
+        Traffic traffic = new Traffic();
+        FrameParser parser =
+                new FrameParser(UnpooledByteBufAllocator.DEFAULT, NO_VALUES, MESSAGE_BYTES_MAX, traffic, collector);
+        parser.authenticated();
+        while (stream.isReadable()) {
+            parser.receive(stream.readSlice(Math.min(stream.readableBytes(), 1 + random.nextInt(50_000))));
+            assertEquals(stream.readerIndex(), (double) traffic.counts(0).bytesReceived(), 40_000);
+        }
+        parser.close();
+        stream.release();
+        collector.kept.forEach(RetainedBody::close);
+
+        assertEquals(
+                sent.stream()
+                        .mapToLong(each -> FrameParser.sizeOf(each.length()))
+                        .sum(),
+                traffic.counts(0).bytesReceived());
+    }
+
     @Test
     void aStrangerCannotMakeItKeepRoomForALargeMessage() {
         ByteBuf chunk = UnpooledByteBufAllocator.DEFAULT.buffer();
