@@ -190,7 +190,7 @@ END_OF_TEXT
 
 usage_top() {
     cat <<'END_OF_TEXT'
-Usage: hypha top [-h] [--insecure] [--once] [--strict]
+Usage: hypha top [-h] [--connections] [--insecure] [--once] [--strict]
                  [--answer-timeout=DURATION] [--certificate=FILE]
                  [--cluster=NAME] [--connect-timeout=DURATION] [--crl=FILE]
                  [--directory=DIR] [--every=DURATION] [--key=FILE]
@@ -206,6 +206,8 @@ Shows the load of a cluster's nodes and functions, repeatedly until Ctrl-C.
                              hypha).
       --connect-timeout=DURATION
                            How long to look for a node (default: 10s).
+      --connections        Show all connections, not only those that are
+                             interrupted or have resumed.
       --crl=FILE           The revocation lists of the trusted authorities in
                              PEM.
       --directory=DIR      A folder of 'hypha ca issue' or 'hypha cert join',

@@ -294,7 +294,8 @@ const scenarios = {
       let round = 0;
       // To save time, only some updates ask the server, and the others parse its last answer again.
       window.fetch = (url, options) => {
-        if (round % every === 0 || !answers.has(url)) answers.set(url, fetch(url, { headers: options.headers }).then((it) => it.text()));
+        const isDue = round % every === 0 && !String(url).includes("/connections"); // that route measures for a second
+        if (isDue || !answers.has(url)) answers.set(url, fetch(url, { headers: options.headers }).then((it) => it.text()));
         reading.push(answers.get(url));
         return Promise.resolve({ ok: true, text: () => answers.get(url) });
       };

@@ -131,6 +131,29 @@ public interface NodeReadings {
     /// @return the counts
     TransportReadings transport();
 
+    /// The connections with one other node, or with a group of nodes. The counters include closed connections.
+    ///
+    /// @param peer the name of a worker; `_clients` for all clients, and `_other` for workers beyond the first 100
+    /// @param roundTrip the longest among the latest pings of the open connections; empty if none was answered
+    /// @param bytesSent bytes of frames, before encryption
+    /// @param bytesReceived likewise
+    /// @param resumptions how often a connection has continued on a new socket
+    /// @param interrupted the connections that wait for a new socket now
+    record PeerReadings(
+            String peer,
+            Optional<Duration> roundTrip,
+            long bytesSent,
+            long bytesReceived,
+            long resumptions,
+            int interrupted) {}
+
+    /// The traffic by the node at the other end. A worker is forgotten ten minutes after its last connection.
+    ///
+    /// @return one for each peer or group
+    default List<PeerReadings> peers() {
+        return List.of();
+    }
+
     /// The work of its codec.
     ///
     /// @return the counts; all 0 while there is no listener

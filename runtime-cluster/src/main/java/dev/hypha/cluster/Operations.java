@@ -7,6 +7,7 @@ import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.Avoidance;
+import dev.hypha.core.ConnectionInfo;
 import dev.hypha.core.EndedQuery;
 import dev.hypha.core.EndedTasks;
 import dev.hypha.core.FanOut;
@@ -237,6 +238,12 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.limits", idempotent = true)
     List<FunctionLimit> limits() {
         return started().inspection().limits();
+    }
+
+    /// Returns the open connections of the node.
+    @DistributedFunction(name = "dev.hypha.cluster.connections", idempotent = true)
+    List<ConnectionInfo> connections() {
+        return started().inspection().connections();
     }
 
     /// Returns whether some tasks compute, wait by themselves, or wait for a processor.

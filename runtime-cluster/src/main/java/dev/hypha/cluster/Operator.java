@@ -13,6 +13,7 @@ import dev.hypha.Placement;
 import dev.hypha.TaskId;
 import dev.hypha.Toleration;
 import dev.hypha.core.Avoidance;
+import dev.hypha.core.ConnectionInfo;
 import dev.hypha.core.EndedQuery;
 import dev.hypha.core.EndedTasks;
 import dev.hypha.core.FanOut;
@@ -336,6 +337,14 @@ public final class Operator {
     /// @throws InterruptedException if interrupted while waiting
     public Answers<List<FunctionLimit>> limits() throws InterruptedException {
         return ask(OperationsCalls.limits(), workers()).withoutOlder();
+    }
+
+    /// Returns the open connections of each node. It needs the permission `read-state`.
+    ///
+    /// @return the answers, without the nodes of older versions
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<List<ConnectionInfo>> connections() throws InterruptedException {
+        return ask(OperationsCalls.connections(), workers()).withoutOlder();
     }
 
     /// Returns whether some tasks compute, wait by themselves, or wait for a processor. It needs the permission

@@ -201,6 +201,13 @@ public final class Inspection {
                 .toList();
     }
 
+    /// The open connections, both dialled and accepted.
+    ///
+    /// @return ordered by peer
+    public List<ConnectionInfo> connections() {
+        return new OpenConnections(parts).describe();
+    }
+
     /// What the tasks here wait for.
     ///
     /// @return the functions with a task that waits for calls, by name

@@ -122,6 +122,11 @@ final class NodeGauges implements NodeReadings {
     }
 
     @Override
+    public List<PeerReadings> peers() {
+        return parts.base().events().peerTotals().read(new OpenConnections(parts).all(), System.nanoTime());
+    }
+
+    @Override
     public CodecReadings codec() {
         return parts.base().values() instanceof MeasuredCodec measured ? measured.readings() : CodecReadings.NONE;
     }

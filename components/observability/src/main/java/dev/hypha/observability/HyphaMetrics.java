@@ -11,6 +11,7 @@ import static dev.hypha.observability.HyphaAttributes.NODE;
 import static dev.hypha.observability.HyphaAttributes.NODE_STATE;
 import static dev.hypha.observability.HyphaAttributes.OPENING;
 import static dev.hypha.observability.HyphaAttributes.OUTCOME;
+import static dev.hypha.observability.HyphaAttributes.PEER;
 import static dev.hypha.observability.HyphaAttributes.RULE;
 import static dev.hypha.observability.Metric.Kind.COUNTER;
 import static dev.hypha.observability.Metric.Kind.GAUGE;
@@ -274,6 +275,19 @@ public final class HyphaMetrics {
             "Bytes of the frames that this node has sent and received, before encryption.",
             NODE,
             DIRECTION);
+    static final Metric PEER_IO =
+            metric("hypha.peer.io", COUNTER, "By", "Bytes of the frames exchanged with a peer.", NODE, PEER, DIRECTION);
+    static final Metric PEER_ROUND_TRIP =
+            metric("hypha.peer.round_trip", GAUGE, "s", "Latest ping of the slowest connection to a peer.", NODE, PEER);
+    static final Metric PEER_RESUMPTIONS = metric(
+            "hypha.peer.resumptions",
+            COUNTER,
+            "{resumption}",
+            "Times that a connection continued on a new socket.",
+            NODE,
+            PEER);
+    static final Metric PEER_INTERRUPTED = metric(
+            "hypha.peer.interrupted", GAUGE, "{connection}", "Connections that wait for a new socket.", NODE, PEER);
     static final Metric FRAMES = metric(
             "hypha.transport.frames",
             COUNTER,

@@ -243,6 +243,25 @@ final class NodeMeters {
         }
     }
 
+    void readPeerBytes(MetricsProvider.Values values) {
+        @Nullable NodeReadings now = readings;
+        if (now != null) {
+            for (NodeReadings.PeerReadings each : now.peers()) {
+                Attributes peer = with(HyphaAttributes.PEER, each.peer());
+                values.add(
+                        each.bytesSent(),
+                        peer.toBuilder()
+                                .put(HyphaAttributes.DIRECTION, "transmit")
+                                .build());
+                values.add(
+                        each.bytesReceived(),
+                        peer.toBuilder()
+                                .put(HyphaAttributes.DIRECTION, "receive")
+                                .build());
+            }
+        }
+    }
+
     static Map<String, Long> byState(NodeReadings readings) {
         return readings.nodes().stream()
                 .collect(Collectors.groupingBy(

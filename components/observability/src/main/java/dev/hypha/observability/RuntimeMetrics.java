@@ -149,6 +149,10 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
                 it -> Map.of(
                         "transmit", it.transport().bytesSent(),
                         "receive", it.transport().bytesReceived()));
+        register(HyphaMetrics.PEER_IO, NodeMeters::readPeerBytes);
+        registerByPeer(HyphaMetrics.PEER_ROUND_TRIP, peer -> peer.roundTrip().map(time -> time.toNanos() / 1e9));
+        registerByPeer(HyphaMetrics.PEER_RESUMPTIONS, peer -> Optional.of(peer.resumptions()));
+        registerByPeer(HyphaMetrics.PEER_INTERRUPTED, peer -> Optional.of(peer.interrupted()));
         registerRead(
                 HyphaMetrics.FRAMES,
                 HyphaAttributes.DIRECTION,
@@ -190,6 +194,14 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
     private void registerRead(
             Metric metric, AttributeKey<String> key, Function<NodeReadings, Map<String, ? extends Number>> what) {
         register(metric, (node, values) -> node.read(key, what, values));
+    }
+
+    private void registerByPeer(Metric metric, Function<NodeReadings.PeerReadings, Optional<Number>> what) {
+        registerRead(metric, HyphaAttributes.PEER, node -> {
+            Map<String, Number> values = new HashMap<>();
+            node.peers().forEach(each -> what.apply(each).ifPresent(value -> values.put(each.peer(), value)));
+            return values;
+        });
     }
 
     // ---- listening

@@ -39,6 +39,7 @@ public final class RuntimeLibrary implements Library {
                 "totals",
                 "processors",
                 "limits",
+                "connections",
                 "processor-uses",
                 "parents",
                 "timeline",

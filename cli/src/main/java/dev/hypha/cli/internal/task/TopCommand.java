@@ -10,6 +10,7 @@ import dev.hypha.cli.internal.support.Table;
 import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.ClientOptions;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.cluster.ConnectionSample;
 import dev.hypha.cluster.Operator;
 import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.FunctionLoad;
@@ -52,6 +53,11 @@ final class TopCommand extends OperatorCommand {
             defaultValue = "1s")
     private String every = "1s";
 
+    @Option(
+            names = "--connections",
+            description = "Show all connections, not only those that are interrupted or have resumed.")
+    private boolean allConnections;
+
     TopCommand(Surroundings surroundings) {
         super(surroundings);
     }
@@ -60,11 +66,13 @@ final class TopCommand extends OperatorCommand {
     ///
     /// @param processors without the nodes of older versions
     /// @param limits likewise
+    /// @param connections likewise
     private record Look(
             Answers<NodeLoad> answers,
             long nanos,
             Map<NodeId, ProcessorLoad> processors,
             Map<NodeId, List<FunctionLimit>> limits,
+            ConnectionSample connections,
             ProcessTables processes) {
         static Look at(Operator operator, ClusterRuntime runtime) throws InterruptedException {
             Answers<NodeLoad> loads = operator.load();
@@ -74,6 +82,7 @@ final class TopCommand extends OperatorCommand {
                     System.nanoTime(),
                     answering.processors().answered(),
                     answering.limits().answered(),
+                    ConnectionSample.of(answering.connections().answered()),
                     new ProcessTables(ProcessReports.ask(runtime, loads.answered()::containsKey)
                             .answered()));
         }
@@ -191,6 +200,7 @@ final class TopCommand extends OperatorCommand {
         }
         printLimits(now);
         now.processes.print(out());
+        new ConnectionTable(now.connections.since(before.connections)).print(out(), allConnections);
         out().flush();
     }
 
@@ -281,6 +291,7 @@ final class TopCommand extends OperatorCommand {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("nodes", nodes);
         json.put("functions", functions);
+        json.put("connections", new ConnectionTable(now.connections.since(before.connections)).json());
         json.put("unanswered", unanswered(now.answers));
         return json;
     }

@@ -82,6 +82,7 @@ public final class AllParts implements ConsolePart {
         routes.addAll(new TaskRoutes(watch, submissions, failures, events).routes());
         routes.add(new TimelineRoute(watch).route());
         routes.addAll(new NodeRoutes(runtime, watch, events).routes());
+        routes.add(new ConnectionRoute(watch).route());
         libraries.forEach(part -> routes.addAll(part.routes()));
         return routes;
     }

@@ -1,6 +1,7 @@
 // The workers, those that are not active first.
 import { html, useApi, post, withQuery, bytes, count, date, duration, short, Action, Badge, Empty, Loaded, Plot, Table } from "hypha";
 import { processorPhrases } from "./attempts.js";
+import { Connections } from "./connections.js";
 
 const COLUMNS = ["Node", "State", "Slots", "Processors", "Heap", "Version", "Certificate ends", "Actions"];
 const ROWS_MAX = 30;
@@ -23,7 +24,8 @@ export default function Nodes() {
       <div class="columns">
         <${Plot} title="Busy processors" points=${points} series=${[{ key: "busyProcessors", label: "all workers" }]} />
         <${Plot} title="Heap" points=${points} format=${bytes} series=${[{ key: "heapBytes", label: "all workers" }]} />
-      </div>`}
+      </div>
+      <${Connections} workers=${nodes.filter((it) => !isGone(it)).map((it) => it.name)} />`}
     <//>`;
 }
 

@@ -18,9 +18,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -216,6 +218,44 @@ class TransportMetricsTest {
             assertTrue(after.sum("hypha_transport_connections_closed_total") >= 1);
             assertTrue(after.sum("hypha_transport_handshake_duration_seconds_sum") > 0);
             await(listeners.get("node-1"), it -> openings(it).getOrDefault("accepted", 0L) >= 2);
+        }
+    }
+
+    @Test
+    void bothEndsCountABreakByPeer() throws Exception {
+        try (TestCluster cluster = TestCluster.start(
+                1,
+                ClusterTransport.TCP,
+                7,
+                (name, node) ->
+                        node.reconnectGrace(Duration.ofHours(1)).listener(name.equals("client") ? caller : worker))) {
+            cluster.faults().isolate("node-1");
+            cluster.faults().reset("client", "node-1");
+            awaitAtBothEnds("hypha_peer_interrupted");
+            cluster.faults().heal();
+            awaitAtBothEnds("hypha_peer_resumptions_total");
+            await(caller, it -> it.sum("hypha_peer_interrupted") == 0 && it.sum("hypha_peer_round_trip_seconds") > 0);
+        }
+    }
+
+    private void awaitAtBothEnds(String metric) throws Exception {
+        await(caller, it -> it.by("hypha_peer_name", metric).getOrDefault("node-1", 0L) > 0);
+        await(worker, it -> it.by("hypha_peer_name", metric).getOrDefault("_clients", 0L) > 0);
+    }
+
+    @Test
+    void clientsThatComeAndGoBetweenScrapesShareOneSeries() throws Exception {
+        try (ClusterRuntime node = worker().start()) {
+            for (String name : List.of("first", "second")) {
+                try (ClusterRuntime client = caller(node).node(name).start()) {
+                    var _ = client.spawn(OutcomeFunctionsCalls.size(new byte[1_000_000]))
+                            .join();
+                }
+            }
+            String bytes = "hypha_peer_io_bytes_total";
+            Scrape after = await(
+                    worker, it -> it.by("network_io_direction", bytes).getOrDefault("receive", 0L) / 1_000_000 == 2);
+            assertEquals(Set.of("_clients"), after.by("hypha_peer_name", bytes).keySet());
         }
     }
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeEvents {
     private final NodeId node;
     private final @Nullable Listeners listeners;
+    private final PeerTotals peerTotals = new PeerTotals();
 
     public NodeEvents(NodeId node, @Nullable Listeners listeners) {
         this.node = node;
@@ -21,6 +22,11 @@ public final class NodeEvents {
     @Nullable
     public Listeners listeners() {
         return listeners;
+    }
+
+    /// What listeners read about the connections.
+    public PeerTotals peerTotals() {
+        return peerTotals;
     }
 
     /// Reports an event that happens only occasionally. The event is created only if there are listeners.
@@ -42,6 +48,9 @@ public final class NodeEvents {
     }
 
     public void connectionClosed(Connection connection, boolean dialled) {
+        if (listeners != null) {
+            peerTotals.closed(connection, System.nanoTime());
+        }
         report(self -> new RuntimeEvent.ConnectionClosed(
                 self, connection.peer().hello().node(), dialled));
     }

@@ -493,6 +493,9 @@ class RestTest {
 
     private static void nodes() throws Exception {
         String node = "/nodes/worker-2";
+        assertEquals(
+                "worker-2",
+                curl.get("/connections?node=worker-2").at("/connections/0/node").asText());
         JsonNode workers = curl.get("/nodes");
         assertTrue(workers.at("/nodes/0/application/code").isTextual(), workers::toString);
         assertEquals(workers.at("/nodes/0/application"), workers.at("/nodes/1/application"));
