@@ -18,7 +18,18 @@ final class FaultPlan {
     private final Map<LinkDirection, Duration> delays = new HashMap<>();
     private final Map<LinkDirection, Double> drops = new HashMap<>();
     private volatile boolean calm = true;
+    private volatile boolean closesPorts;
     private boolean closed;
+
+    /// Lets the proxies of a dead node refuse connections, instead of accepting and resetting them. A node with a
+    /// reconnect grace takes a reset for a fault of the network, and would wait.
+    void closePortsOfDeadNodes() {
+        closesPorts = true;
+    }
+
+    boolean closesPorts() {
+        return closesPorts;
+    }
 
     void cut(LinkDirection direction) {
         change(() -> cut.add(direction));

@@ -22,6 +22,9 @@ import java.util.List;
 /// Bytes that were held back arrive after [#heal], unless their connection was closed in the meantime. A node
 /// considers another one lost after 2 s without a message (see [TestCluster]), so shorter faults are only delays.
 ///
+/// With a [grace][dev.hypha.cluster.ClusterRuntimeBuilder#reconnectGrace], connections resume after a reset,
+/// and when a partition or a pause ends. Nodes do not wait for a killed node, unless they are cut off from it.
+///
 /// Faults are cumulative until [#heal]. They take effect at once, also for bytes that are not yet delivered. All
 /// methods may be called from any thread.
 public final class Faults {
@@ -140,7 +143,7 @@ public final class Faults {
         network.plan().drop(direction(from, to), rate);
     }
 
-    /// Breaks all connections between two nodes once. The nodes may connect again.
+    /// Breaks all connections between two nodes once. The nodes connect again; with a grace, no call is lost.
     ///
     /// @param one a node
     /// @param other another

@@ -115,6 +115,15 @@ final class FaultyNetwork implements AutoCloseable {
     void up(String node, Endpoint endpoint) {
         nodes.put(endpoint, node);
         listening.put(node, endpoint);
+        reopen(node);
+    }
+
+    private void reopen(String node) {
+        proxies.forEach((direction, proxy) -> {
+            if (direction.to().equals(node)) {
+                proxy.reopen();
+            }
+        });
     }
 
     /// Removes the endpoint of a node, so that connections to it are refused.
@@ -129,6 +138,7 @@ final class FaultyNetwork implements AutoCloseable {
             action.run();
         } finally {
             hidden.remove(node);
+            reopen(node);
         }
     }
 
@@ -200,6 +210,9 @@ final class FaultyNetwork implements AutoCloseable {
         @Override
         public Connection connect(Endpoint endpoint, Hello hello, ValueCodec values, FrameHandler.Factory handlers)
                 throws InterruptedException {
+            if (handlers.reconnectGrace().isPositive()) {
+                plan.closePortsOfDeadNodes();
+            }
             return real.connect(way(endpoint), hello, values, handlers);
         }
 

@@ -4,12 +4,14 @@ import dev.hypha.ClusterNode;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.spi.internal.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +38,7 @@ public final class ProcessCluster implements AutoCloseable, FaultyNodes {
     private final Set<String> paused = ConcurrentHashMap.newKeySet();
     private final Faults faults;
     private final ClusterRuntime client;
+    private volatile Duration longestGrace = Duration.ZERO;
 
     /// Starts a cluster and waits until the client is connected to every worker.
     ///
@@ -46,6 +49,7 @@ public final class ProcessCluster implements AutoCloseable, FaultyNodes {
     }
 
     /// Starts a cluster whose workers are configured by environment variables, such as `HYPHA_RESOURCES`.
+    /// The client takes the longest `HYPHA_RECONNECT_GRACE` of the workers.
     ///
     /// @param nodes the number of workers
     /// @param seed the seed of the random faults
@@ -73,6 +77,7 @@ public final class ProcessCluster implements AutoCloseable, FaultyNodes {
                     .node(TestCluster.CLIENT)
                     .client()
                     .membership(FaultyNetwork.TIMES)
+                    .reconnectGrace(longestGrace)
                     .transport(network.transport(TestCluster.CLIENT))
                     .peers(network.waysFrom(TestCluster.CLIENT, workers))
                     .start();
@@ -83,12 +88,12 @@ public final class ProcessCluster implements AutoCloseable, FaultyNodes {
     }
 
     private void launch(String name) {
+        Map<String, String> own = variables.apply(name);
+        Duration grace = Durations.parse(own.getOrDefault("HYPHA_RECONNECT_GRACE", "0s"));
+        longestGrace = Collections.max(List.of(longestGrace, grace));
         try {
             Routes.write(routes(name), network.routes(name, workers));
-            processes.put(
-                    name,
-                    TestWorkerProcess.start(
-                            name, network.waysFrom(name, workers), routes(name), variables.apply(name)));
+            processes.put(name, TestWorkerProcess.start(name, network.waysFrom(name, workers), routes(name), own));
         } catch (IOException e) {
             throw new UncheckedIOException("there can be no process for " + name, e);
         }

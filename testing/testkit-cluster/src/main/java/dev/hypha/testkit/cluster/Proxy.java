@@ -2,8 +2,6 @@ package dev.hypha.testkit.cluster;
 
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import java.util.Set;
@@ -20,8 +18,7 @@ final class Proxy implements AutoCloseable {
     private final long seed;
     private final LinkDirection direction;
     private final Supplier<Optional<Endpoint>> target;
-    private final ServerSocketChannel server;
-    private final Endpoint endpoint;
+    private final ProxyPort port;
     private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
     private final AtomicInteger connections = new AtomicInteger();
 
@@ -33,22 +30,28 @@ final class Proxy implements AutoCloseable {
         this.seed = seed;
         this.direction = direction;
         this.target = target;
-        this.server = Sockets.listen(wanted);
-        this.endpoint = server.getLocalAddress() instanceof InetSocketAddress bound
-                ? new Endpoint.Tcp("127.0.0.1", bound.getPort())
-                : wanted;
-        start("accept", this::accept);
+        this.port = new ProxyPort(threadName("accept"), wanted, this::relay);
+        port.accept();
     }
 
     Endpoint endpoint() {
-        return endpoint;
+        return port.endpoint();
+    }
+
+    /// Accepts connections again, because the node may be back.
+    void reopen() {
+        port.accept();
+    }
+
+    private String threadName(String what) {
+        return "proxy " + direction.from() + " to " + direction.to() + ", " + what;
     }
 
     /// Virtual threads would wait while functions compute, and so cut off healthy nodes.
     private void start(String what, Work work) {
         Thread unusedAsItEndsWithItsSockets = Thread.ofPlatform()
                 .daemon()
-                .name("proxy " + direction.from() + " to " + direction.to() + ", " + what)
+                .name(threadName(what))
                 .start(() -> {
                     try {
                         work.run();
@@ -62,19 +65,11 @@ final class Proxy implements AutoCloseable {
         void run() throws InterruptedException;
     }
 
-    private void accept() {
-        try {
-            while (server.isOpen()) {
-                SocketChannel near = server.accept();
-                Sockets.tune(near);
-                Relay relay = new Relay(near, connections.incrementAndGet());
-                relays.add(relay);
-                start("there", relay::there);
-                start("read", relay::read);
-            }
-        } catch (IOException e) {
-            // closed
-        }
+    private void relay(SocketChannel near) {
+        Relay relay = new Relay(near, connections.incrementAndGet());
+        relays.add(relay);
+        start("there", relay::there);
+        start("read", relay::read);
     }
 
     /// Breaks all connections with a reset.
@@ -84,11 +79,7 @@ final class Proxy implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            server.close();
-        } catch (IOException e) {
-            // there is nothing left to close
-        }
+        port.close();
         reset();
     }
 
@@ -120,6 +111,8 @@ final class Proxy implements AutoCloseable {
             plan.awaitPassage(direction.reversed(), begun);
             Optional<Endpoint> listens = target.get();
             if (there.ended() || listens.isEmpty()) {
+                // Not at the kill, because no refusal passes a partition.
+                port.refuseIf(() -> plan.closesPorts() && target.get().isEmpty());
                 reset();
                 return;
             }
