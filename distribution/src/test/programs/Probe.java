@@ -38,6 +38,27 @@ class Probe {
         return lines;
     }
 
+    /// Prints numbered lines, and adds a byte to a file for each, until that is deleted.
+    @DistributedFunction
+    static int count(String file) throws Exception {
+        for (int line = 1; ; line++) {
+            System.out.println("line " + line);
+            try {
+                Files.write(Path.of(file), new byte[1], StandardOpenOption.APPEND);
+            } catch (NoSuchFileException e) {
+                return line;
+            }
+            Thread.sleep(50);
+        }
+    }
+
+    @DistributedFunction
+    static void halt(int exitCode) {
+        System.out.print("last words");
+        System.out.flush();
+        Runtime.getRuntime().halt(exitCode);
+    }
+
     @DistributedFunction
     static int fail(int input) {
         throw new ArithmeticException("bad input " + input);
@@ -60,6 +81,8 @@ class Probe {
             case "property" -> everywhere(runtime, ProbeCalls.property(words[1]));
             case "anywhere" -> runtime.spawn(ProbeCalls.greet(words[1]).retrying(RetryPolicy.upTo(2))).join();
             case "flood" -> runtime.spawn(ProbeCalls.flood(Integer.parseInt(words[1]))).join();
+            case "count" -> runtime.spawn(ProbeCalls.count(words[1])).join();
+            case "halt" -> runtime.spawn(ProbeCalls.halt(Integer.parseInt(words[1]))).outcome();
             case "fail" -> runtime.spawn(ProbeCalls.fail(Integer.parseInt(words[1]))).outcome().getClass();
             case "dial" -> dial(runtime, words[1]);
             case "hook" -> {

@@ -2,6 +2,7 @@ package dev.hypha.distribution;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.Trial;
@@ -47,6 +48,19 @@ class RunHereTest extends RunFixture {
         assertEquals(
                 List.of(false, false),
                 workers.stream().map(ProcessHandle::isAlive).toList());
+    }
+
+    /// The console has a client of its own, which sees the same break.
+    @Test
+    void aWorkersDeathGetsOneWarningAndEndsItsCallWithinTheGrace() throws Exception {
+        ChildJvm probe = run("--workers", 1, "--console", PROBE);
+
+        assertHas(ask(probe, "halt 9"), "Lost");
+        probe.await("worker-1: the worker is lost (exit code 9)");
+
+        // None if the report of the exit is faster than the end of the socket.
+        assertTrue(
+                finish(probe).lines().filter(it -> it.contains("HYP-NET-017")).count() <= 1, probe::output);
     }
 
     private static String nodesInConsole(ChildJvm run) throws Exception {

@@ -102,9 +102,14 @@ class RunOverSshTest extends RunFixture {
     }
 
     @Test
-    void aWorkerEndsOnALinkThatHangsAndCallsWaitUntilItIsBack() throws Exception {
+    void withoutAGraceAWorkerEndsOnALinkThatHangsAndCallsWaitUntilItIsBack() throws Exception {
         SshServer host = host("big", "");
-        ChildJvm probe = runOn("big", "-J-Xmx128m", "-J-Dhypha.run.missed-heartbeats=" + Trial.size(8, 20), PROBE);
+        ChildJvm probe = runOn(
+                "big",
+                "--setting=reconnect-grace=0",
+                "-J-Xmx128m",
+                "-J-Dhypha.run.missed-heartbeats=" + Trial.size(8, 20),
+                PROBE);
         ask(probe, "child");
         List<ProcessHandle> before = host.processes();
 

@@ -93,7 +93,7 @@ final class RunCommand extends Subcommand {
             return cluster != null
                     ? cluster.workers(surroundings().environment(), messages)
                     : Objects.requireNonNullElseGet(ownWorkers, WorkerOptions::new)
-                            .workers(cache, messages);
+                            .workers(surroundings().environment(), cache, messages);
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }

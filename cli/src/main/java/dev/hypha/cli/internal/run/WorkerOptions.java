@@ -9,7 +9,9 @@ import dev.hypha.cli.internal.run.workers.Host;
 import dev.hypha.cli.internal.run.workers.LocalHost;
 import dev.hypha.cli.internal.run.workers.StartedWorkers;
 import dev.hypha.cli.internal.run.workers.Workers;
+import dev.hypha.spi.internal.Durations;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +61,24 @@ final class WorkerOptions {
     private Map<String, String> settings = new LinkedHashMap<>();
 
     /// @throws IllegalArgumentException if the options do not fit together
-    Workers workers(RunCache cache, Messages messages) {
-        return new StartedWorkers(hosts.isEmpty() ? localHosts() : sshHosts(cache, messages), settings, messages);
+    Workers workers(Map<String, String> environment, RunCache cache, Messages messages) {
+        Map<String, String> ofSetups = new LinkedHashMap<>(settings);
+        Duration grace = Optional.ofNullable(ofSetups.remove(Workers.GRACE_KEY))
+                .or(() -> Optional.ofNullable(environment.get("HYPHA_RECONNECT_GRACE"))
+                        .filter(text -> !text.isBlank()))
+                .map(WorkerOptions::grace)
+                .orElse(Workers.DEFAULT_GRACE);
+        return new StartedWorkers(
+                hosts.isEmpty() ? localHosts() : sshHosts(cache, messages), ofSetups, grace, messages);
+    }
+
+    private static Duration grace(String text) {
+        try {
+            return text.equals("0") ? Duration.ZERO : Durations.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    Workers.GRACE_KEY + ": " + e.getMessage() + "; write 30s, 10m, or 0s for none", e);
+        }
     }
 
     private List<Host> localHosts() {

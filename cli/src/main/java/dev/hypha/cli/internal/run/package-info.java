@@ -9,6 +9,7 @@
 /// | `workers` | starts workers and keeps them running, or uses those of a cluster |
 /// | `ssh` | brings a worker's files and Java to a host |
 /// | `worker` | the process of a worker |
+/// | `keeper` | its parent on another machine, which outlives a broken connection |
 /// | `report` | what the user reads |
 @NullMarked
 package dev.hypha.cli.internal.run;

@@ -26,6 +26,7 @@ class RunCommandTest {
             --workers 2                          | PROGRAM
             --workers 0 A.java                   | --workers must be 1 to 64, was 0
             --wrokers 2 A.java                   | Unknown option
+            --setting reconnect-grace=x A.java   | reconnect-grace: 'x' is not a duration
             --port 7101 A.java                   | need --ssh
             --ssh a --workers 2 A.java           | name a host twice
             --ssh=-v A.java                      | '-v' is no host

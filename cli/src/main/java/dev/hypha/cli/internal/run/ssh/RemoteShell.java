@@ -2,8 +2,9 @@ package dev.hypha.cli.internal.run.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.cli.internal.run.keeper.MarkedLines;
 import dev.hypha.cli.internal.run.report.LaunchException;
-import dev.hypha.cli.internal.run.workers.MarkedLines;
+import dev.hypha.cli.internal.run.workers.Carrier;
 import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.spi.internal.Durations;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 final class RemoteShell {
     private static final String MARK = "hypha-run:";
     private static final int SSH_HAS_FAILED = 255;
+    private static final int NOT_FOUND = 127;
     private static final int LINES_QUOTED = 3;
     private static final Duration LOGIN_MAX = Duration.ofSeconds(30);
 
@@ -30,14 +32,14 @@ final class RemoteShell {
     private static final Duration ANSWER_MAX = Duration.ofMinutes(2);
 
     private final SshTarget target;
-    private final Process ssh;
+    private final Carrier ssh;
 
     RemoteShell(SshTarget target) {
         this.target = target;
         ssh = target.startShell();
     }
 
-    Process process() {
+    Carrier carrier() {
         return ssh;
     }
 
@@ -68,18 +70,23 @@ final class RemoteShell {
 
     private String exchange(byte[] request, Duration limit) throws InterruptedException {
         try {
-            ssh.getOutputStream().write(request);
-            ssh.getOutputStream().flush();
+            ssh.input().write(request);
+            ssh.input().flush();
         } catch (IOException e) {
             // The shell has ended, and its output says why.
         }
         ByteArrayOutputStream said = new ByteArrayOutputStream();
-        FutureTask<String> answer = new FutureTask<>(() -> MarkedLines.next(ssh.getInputStream(), MARK, said));
+        FutureTask<String> answer =
+                new FutureTask<>(() -> MarkedLines.next(ssh.process().getInputStream(), MARK, said));
         Thread.ofPlatform().daemon().name("hypha-run-answer").start(answer);
         try {
             return answer.get(limit.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw ssh.waitFor() == SSH_HAS_FAILED
+            int exitCode = ssh.process().waitFor();
+            if (exitCode == NOT_FOUND && lastLines(said).contains(" ssh: ")) {
+                throw SshTarget.noClient(lastLines(said));
+            }
+            throw exitCode == SSH_HAS_FAILED
                     ? target.failure(lastLines(said))
                     : LaunchException.ofWorker("the host cannot be prepared: " + lastLines(said));
         } catch (TimeoutException e) {

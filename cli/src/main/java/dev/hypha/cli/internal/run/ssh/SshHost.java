@@ -1,19 +1,23 @@
 package dev.hypha.cli.internal.run.ssh;
 
+import dev.hypha.cli.internal.run.keeper.KeeperMain;
+import dev.hypha.cli.internal.run.keeper.RelayMain;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
+import dev.hypha.cli.internal.run.workers.Carrier;
 import dev.hypha.cli.internal.run.workers.Host;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A worker on another machine. One SSH connection brings the files that the host lacks, and then becomes the worker's
-/// input and output.
+/// input and output. With a grace, a keeper stands between them, and further connections can take its place.
 public final class SshHost implements Host {
     private final SshTarget target;
     private final int port;
@@ -51,7 +55,7 @@ public final class SshHost implements Host {
     }
 
     @Override
-    public Host.Started start(Program program) throws IOException, InterruptedException {
+    public Host.Started start(Program program, Duration grace) throws IOException, InterruptedException {
         RemoteShell shell = connected.orElseGet(() -> new RemoteShell(target));
         connected = Optional.empty();
         try {
@@ -61,23 +65,52 @@ public final class SshHost implements Host {
             String own = shell.call("own_address");
             String address = target.address(own);
             sendMissing(shell, jars.all());
-            findOrSendJava(shell);
+            String java = findOrSendJava(shell);
             String classCache = shell.call(
                     "share_classes",
                     Stream.concat(Stream.of(linking()), jars.ofHypha().stream().map(ShippedFile::name))
                             .toList());
-            var _ = shell.call(
-                    "start_worker",
-                    WorkerMain.javaArguments(
-                            WorkerMain.withClassCache(options(shell), classCache),
-                            classPath(folder, jars.ofHypha()),
-                            ":",
-                            classPath(folder, jars.ofProgram())));
-            return new Host.Started(shell.process(), new Endpoint.Tcp(own, port), address);
+            String hyphaJars = classPath(folder, jars.ofHypha());
+            List<String> worker = WorkerMain.javaArguments(
+                    WorkerMain.withClassCache(options(shell), classCache),
+                    hyphaJars,
+                    ":",
+                    classPath(folder, jars.ofProgram()));
+            Endpoint.Tcp listen = new Endpoint.Tcp(own, port);
+            if (grace.isZero()) {
+                var _ = shell.call("start_java", worker);
+                return new Host.Started(shell.carrier(), listen, address, Optional.empty());
+            }
+            startHelper(shell, java, KeeperMain.javaArguments(hyphaJars, grace, worker));
+            return new Host.Started(
+                    shell.carrier(),
+                    listen,
+                    address,
+                    Optional.of(keeper -> startRelay(java, RelayMain.javaArguments(hyphaJars, keeper))));
         } catch (IOException | InterruptedException | RuntimeException e) {
-            shell.process().destroy();
+            shell.carrier().kill();
             throw e;
         }
+    }
+
+    private Carrier startRelay(String java, List<String> arguments) throws IOException, InterruptedException {
+        RemoteShell shell = new RemoteShell(target);
+        try {
+            shell.logIn();
+            var _ = shell.call("open_cache");
+            startHelper(shell, java, arguments);
+            return shell.carrier();
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            shell.carrier().kill();
+            throw e;
+        }
+    }
+
+    private static void startHelper(RemoteShell shell, String java, List<String> arguments)
+            throws InterruptedException {
+        var _ = shell.call(
+                "start_helper",
+                Stream.concat(Stream.of(java), arguments.stream()).toList());
     }
 
     /// Classes that are linked in advance load sooner, but a JVM with other modules or an agent ignores their archive.
@@ -105,18 +138,22 @@ public final class SshHost implements Host {
         List<ShippedFile> missing = files.stream()
                 .filter(file -> !present.contains(" " + file.bytes() + " " + file.name() + " "))
                 .toList();
-        if (!missing.isEmpty()) {
-            messages.say(name(), "sending " + ShippedFile.describe(missing));
+        if (missing.isEmpty()) {
+            return;
         }
+        messages.say(name(), "sending " + ShippedFile.describe(missing));
         for (ShippedFile each : missing) {
             shell.upload(each);
         }
+        var _ = shell.call("end_receiving");
     }
 
-    private void findOrSendJava(RemoteShell shell) throws IOException, InterruptedException {
+    /// Returns its home on the host.
+    private String findOrSendJava(RemoteShell shell) throws IOException, InterruptedException {
         String version = Integer.toString(Runtime.version().feature());
-        if (!shell.call("find_java", version, LinkedJava.name()).isEmpty()) {
-            return;
+        String found = shell.call("find_java", version, LinkedJava.name());
+        if (!found.isEmpty()) {
+            return found;
         }
         String system = shell.call("system");
         if (!LinkedJava.runsOn(system)) {
@@ -126,6 +163,6 @@ public final class SshHost implements Host {
         messages.say(name(), "has no Java " + version + ", and gets a copy of this machine's");
         ShippedFile java = shipment.java();
         sendMissing(shell, List.of(java));
-        var _ = shell.call("unpack_java", java.name(), LinkedJava.name());
+        return shell.call("unpack_java", java.name(), LinkedJava.name());
     }
 }

@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.run.ssh;
 
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.run.workers.Carrier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -72,8 +73,12 @@ public record SshTarget(String name, List<String> arguments) {
     }
 
     /// Starts `sh` on the host. These words mean the same in every login shell.
-    Process startShell() {
-        return ssh(OPTIONS, List.of("exec sh"));
+    Carrier startShell() {
+        try {
+            return Carrier.startWithFarewell(ssh(OPTIONS, List.of("exec sh")));
+        } catch (IOException e) {
+            throw noClient(String.valueOf(e.getMessage()));
+        }
     }
 
     /// The address at which this machine reaches the host. Behind NAT, the host does not know it.
@@ -81,7 +86,10 @@ public record SshTarget(String name, List<String> arguments) {
     /// @param own the address at which the host has taken the SSH connection
     String address(String own) throws IOException {
         Map<String, String> settings = new HashMap<>();
-        try (BufferedReader lines = ssh(List.of("-G"), List.of()).inputReader()) {
+        try (BufferedReader lines = new ProcessBuilder(ssh(List.of("-G"), List.of()))
+                .redirectErrorStream(true)
+                .start()
+                .inputReader()) {
             lines.lines()
                     .map(line -> line.split(" ", 2))
                     .forEach(words -> settings.put(words[0], words[words.length - 1]));
@@ -95,17 +103,14 @@ public record SshTarget(String name, List<String> arguments) {
                 : dialled.getFirst().getHostAddress();
     }
 
-    private Process ssh(List<String> options, List<String> remoteCommand) {
-        try {
-            return new ProcessBuilder(Stream.of(List.of("ssh"), options, arguments, remoteCommand)
-                            .flatMap(List::stream)
-                            .toList())
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException e) {
-            throw LaunchException.ofLogin(
-                    "ssh cannot be started (" + e.getMessage() + "); install the client of OpenSSH");
-        }
+    private List<String> ssh(List<String> options, List<String> remoteCommand) {
+        return Stream.of(List.of("ssh"), options, arguments, remoteCommand)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    static LaunchException noClient(String cause) {
+        return LaunchException.ofLogin("ssh cannot be started (" + cause + "); install the client of OpenSSH");
     }
 
     /// Explains why `ssh` has ended.

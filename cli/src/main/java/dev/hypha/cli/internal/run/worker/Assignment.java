@@ -9,6 +9,7 @@ import dev.hypha.security.tls.TlsCredentials;
 import dev.hypha.transport.Endpoint;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -22,8 +23,10 @@ import java.util.stream.Stream;
 ///
 /// @param credentials also give the names of the worker and of its cluster
 /// @param address the one at which others reach its host
+/// @param grace how long it waits for a connection that has broken
 /// @param settings for the program's setups
-public record Assignment(TlsCredentials credentials, Endpoint listen, String address, Map<String, String> settings) {
+public record Assignment(
+        TlsCredentials credentials, Endpoint listen, String address, Duration grace, Map<String, String> settings) {
     private static final String SOURCE = "the worker's input";
 
     /// One line. Both ends have the same jars, so it needs no version.
@@ -33,7 +36,8 @@ public record Assignment(TlsCredentials credentials, Endpoint listen, String add
                 Pem.text(credentials.chain()),
                 Pem.text(List.copyOf(credentials.roots())),
                 listen.toString(),
-                address));
+                address,
+                grace.toString()));
         settings.forEach((name, value) -> fields.addAll(List.of(name, value)));
         return fields.stream().map(each -> URLEncoder.encode(each, UTF_8)).collect(Collectors.joining(" "));
     }
@@ -49,10 +53,11 @@ public record Assignment(TlsCredentials credentials, Endpoint listen, String add
                 List.of());
         Endpoint listen = Endpoint.parse(fields.next());
         String address = fields.next();
+        Duration grace = Duration.parse(fields.next());
         Map<String, String> settings = new HashMap<>();
         while (fields.hasNext()) {
             settings.put(fields.next(), fields.next());
         }
-        return new Assignment(credentials, listen, address, settings);
+        return new Assignment(credentials, listen, address, grace, settings);
     }
 }

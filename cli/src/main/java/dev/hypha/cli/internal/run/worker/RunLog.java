@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.run.worker;
 
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import dev.hypha.cli.internal.support.DefaultLog;
 import java.util.List;
@@ -20,6 +21,16 @@ public final class RunLog {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context && DefaultLog.isUsedBy(context)) {
             ONLY_WARNINGS.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
             ONLY_ERRORS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
+            context.getLogger(Logger.ROOT_LOGGER_NAME)
+                    .getAppender(DefaultLog.APPENDER)
+                    .addFilter(new BreakFilter());
+        }
+    }
+
+    /// Drops the lines about broken connections: on a worker, and in the command when it ends its workers.
+    public static void hideBreaks() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context && DefaultLog.isUsedBy(context)) {
+            context.getLogger(BreakFilter.LOGGER).setLevel(Level.ERROR);
         }
     }
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// 2. the endpoints of all workers, at least once in each [#HEARTBEAT];
 /// 3. [#FINISH], if the program has returned.
 ///
-/// It ends at the end of its input, and when that falls silent, as on a link that hangs.
+/// It ends at the end of its input, and when that stays silent beyond the grace, as on a link that hangs.
 public final class WorkerMain {
     public static final String READY = "hypha-run: ready at port ";
     public static final String FINISH = "finish";
@@ -40,10 +40,16 @@ public final class WorkerMain {
     public static final int DESERTED = 75;
 
     /// How long detached calls may go on after [#FINISH].
-    public static final Duration FINISH_MAX = Duration.ofSeconds(10);
+    private static final Duration FINISH_MAX = Duration.ofSeconds(10);
 
     /// How long setups and shutdown hooks may take at the end.
-    public static final Duration CLOSING_MAX = Duration.ofSeconds(3);
+    private static final Duration CLOSING_MAX = Duration.ofSeconds(3);
+
+    /// How often its output is passed on.
+    public static final Duration OUTPUT_PERIOD = Duration.ofMillis(50);
+
+    /// A process that the worker has left behind may keep its output open.
+    public static final Duration LAST_OUTPUT_MAX = Duration.ofSeconds(1);
 
     /// Counted, not timed, so that a pause of this JVM does not look like silence.
     private static final int MISSED_HEARTBEATS_MAX = Integer.getInteger("hypha.run.missed-heartbeats", 20);
@@ -55,8 +61,19 @@ public final class WorkerMain {
     private final CompletableFuture<String> assignment = new CompletableFuture<>();
     private final WorkerList workers = new WorkerList();
     private volatile Optional<ClusterRuntime> node = Optional.empty();
+    private volatile Duration grace = Duration.ZERO;
 
     private WorkerMain() {}
+
+    /// After how many a worker ends. Those beyond the grace leave time to notice a break, and to log in again.
+    public static long missedHeartbeatsMax(Duration grace) {
+        return MISSED_HEARTBEATS_MAX + grace.toSeconds() / HEARTBEAT.toSeconds();
+    }
+
+    /// How long a worker may take after the end of its input.
+    public static Duration endingMax(boolean hasReturned) {
+        return CLOSING_MAX.plusSeconds(1).plus(hasReturned ? FINISH_MAX : Duration.ZERO);
+    }
 
     /// The arguments of `java` that start a worker.
     public static List<String> javaArguments(
@@ -121,6 +138,7 @@ public final class WorkerMain {
         try {
             ClassPathCheck.atStart(List.of("worker"));
             RunLog.setUp();
+            RunLog.hideBreaks();
             ClusterRuntime started = start(Assignment.parse(assignment.join()));
             node = Optional.of(started);
             ErrorGuard.whenFatal((_, _) -> end(1));
@@ -135,7 +153,9 @@ public final class WorkerMain {
     }
 
     private ClusterRuntime start(Assignment given) {
+        grace = given.grace();
         ClusterRuntimeBuilder builder = workers.newMember(given.credentials())
+                .reconnectGrace(grace)
                 .listen(given.listen())
                 .advertise(new Endpoint.Tcp(given.address(), 0).toString())
                 .policy(RunPolicy.get())
@@ -159,7 +179,7 @@ public final class WorkerMain {
     }
 
     private Duration countSilence() {
-        if (missedHeartbeats.incrementAndGet() > MISSED_HEARTBEATS_MAX) {
+        if (missedHeartbeats.incrementAndGet() > missedHeartbeatsMax(grace)) {
             end(DESERTED);
         }
         return HEARTBEAT;

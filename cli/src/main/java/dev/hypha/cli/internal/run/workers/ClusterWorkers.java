@@ -12,6 +12,7 @@ import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.spi.internal.Durations;
 import dev.hypha.transport.TransportException;
 import dev.hypha.units.UnitsCatalogue;
 import dev.hypha.units.internal.TemporaryUnit;
@@ -42,7 +43,10 @@ public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
     public void start(Program program, RuntimeListener listener) throws InterruptedException {
         RunLog.setUp();
         try {
-            owner = Optional.of(onlyConnecting().functions(new UnitsCatalogue()).start());
+            owner = Optional.of(onlyConnecting()
+                    .reconnectGrace(grace())
+                    .functions(new UnitsCatalogue())
+                    .start());
         } catch (IllegalArgumentException | IllegalStateException | TransportException e) {
             throw LaunchException.ofAllWorkers("the cluster cannot be used: " + e.getMessage());
         }
@@ -61,11 +65,18 @@ public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
         ClusterRuntimeBuilder builder = isOfWorker
                 ? onlyConnecting()
                 : ClusterRuntime.builder().config(config).replica();
-        ClusterRuntime client = builder.listener(listener).start();
+        ClusterRuntime client =
+                builder.reconnectGrace(grace()).listener(listener).start();
         NodeBridge.of(client)
                 .units()
                 .route(program.classes(), unit.orElseThrow().version());
         return client;
+    }
+
+    private Duration grace() {
+        return Optional.ofNullable(config.observation().settings().get(GRACE_KEY))
+                .map(Durations::parse)
+                .orElse(DEFAULT_GRACE);
     }
 
     /// A client without the ports and stores of the configuration, which can be opened only once. If that is the

@@ -3,6 +3,8 @@ package dev.hypha.cli.internal.run.workers;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 
 /// A place for one worker process.
 public interface Host {
@@ -14,13 +16,24 @@ public interface Host {
 
     /// Starts a `WorkerMain`, which then waits for its assignment.
     ///
+    /// @param grace how long the worker outlives a broken carrier
     /// @throws dev.hypha.cli.internal.run.report.LaunchException with the cause and the remedy
-    Started start(Program program) throws IOException, InterruptedException;
+    Started start(Program program, Duration grace) throws IOException, InterruptedException;
 
     /// A worker that waits for its assignment.
     ///
-    /// @param process its input is the worker's, and its output has the worker's two streams
+    /// @param carrier leads to the worker's streams, or to those of its keeper
     /// @param listen where the worker is to listen
     /// @param address the one at which this machine reaches the host
-    record Started(Process process, Endpoint.Tcp listen, String address) {}
+    /// @param wayBack present if the worker has a keeper
+    record Started(Carrier carrier, Endpoint.Tcp listen, String address, Optional<WayBack> wayBack) {}
+
+    /// How a keeper is reached after its carrier has broken.
+    interface WayBack {
+        /// Starts a `RelayMain` on the host.
+        ///
+        /// @param keeper its address, as it has given it
+        /// @throws dev.hypha.cli.internal.run.report.LaunchException if the host cannot be used now
+        Carrier to(String keeper) throws IOException, InterruptedException;
+    }
 }

@@ -7,8 +7,10 @@ import dev.hypha.transport.Endpoint;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A worker on this machine.
@@ -18,7 +20,7 @@ public record LocalHost(String name, int workers, List<String> javaOptions) impl
     private static final String LOOPBACK = "127.0.0.1";
 
     @Override
-    public Host.Started start(Program program) throws IOException {
+    public Host.Started start(Program program, Duration grace) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(WorkerMain.javaArguments(
@@ -26,10 +28,10 @@ public record LocalHost(String name, int workers, List<String> javaOptions) impl
                 System.getProperty("java.class.path"),
                 File.pathSeparator,
                 ClassPathEntry.join(program.jars())));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(command);
         // Those are for the program. The port of a debugger, for one, can be opened only once.
         builder.environment().remove("JDK_JAVA_OPTIONS");
-        return new Host.Started(builder.start(), new Endpoint.Tcp(LOOPBACK, 0), LOOPBACK);
+        return new Host.Started(Carrier.start(builder), new Endpoint.Tcp(LOOPBACK, 0), LOOPBACK, Optional.empty());
     }
 
     private List<String> options() {

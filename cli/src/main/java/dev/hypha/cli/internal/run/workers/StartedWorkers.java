@@ -1,5 +1,6 @@
 package dev.hypha.cli.internal.run.workers;
 
+import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.report.LaunchException;
@@ -20,23 +21,26 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Workers that start and end with the program, one on each [Host]. They start in parallel.
-public final class StartedWorkers implements Workers {
+public final class StartedWorkers implements Workers, Supervisor.Owner {
     private static final Duration CONNECTING_MAX = Duration.ofSeconds(20);
     private static final Duration CONNECTING_PAUSE = Duration.ofMillis(5);
 
     private final List<Host> hosts;
     private final Map<String, String> settings;
+    private final Duration grace;
     private final Messages messages;
     private final RunAuthority authority;
     private final WorkerList list = new WorkerList();
+    private final List<ClusterRuntime> clients = new CopyOnWriteArrayList<>();
     private final List<Supervisor> supervisors = new CopyOnWriteArrayList<>();
 
     /// The program's first client, which starts while the workers do.
     private final AtomicReference<@Nullable ClusterRuntime> prepared = new AtomicReference<>();
 
-    public StartedWorkers(List<Host> hosts, Map<String, String> settings, Messages messages) {
+    public StartedWorkers(List<Host> hosts, Map<String, String> settings, Duration grace, Messages messages) {
         this.hosts = hosts;
         this.settings = settings;
+        this.grace = grace;
         this.messages = messages;
         hosts.forEach(Host::connect);
         RunLog.setUp(); // before any other thread logs
@@ -46,7 +50,7 @@ public final class StartedWorkers implements Workers {
     @Override
     public void launch(Program program) {
         for (Host host : hosts) {
-            supervisors.add(new Supervisor(host, program, started -> assign(host, started), list, messages));
+            supervisors.add(new Supervisor(host, program, this, list, messages));
         }
         supervisors.forEach(Supervisor::start);
     }
@@ -74,9 +78,30 @@ public final class StartedWorkers implements Workers {
                         : ""));
     }
 
-    private Assignment assign(Host host, Host.Started started) {
+    @Override
+    public Duration grace() {
+        return grace;
+    }
+
+    /// Ends the wait of the worker's calls. Other workers find its port closed, or its successor.
+    @Override
+    public void lost(Host host) throws InterruptedException {
+        if (grace.isZero()) {
+            return;
+        }
+        for (ClusterRuntime each : clients) {
+            try {
+                var _ = each.operator().asking(List.of()).declareGone(new NodeId(host.name()));
+            } catch (IllegalStateException e) {
+                // The program is closing this client.
+            }
+        }
+    }
+
+    @Override
+    public Assignment assign(Host host, Host.Started started) {
         return new Assignment(
-                authority.issue(SpiffeId.Role.NODE, host.name()), started.listen(), started.address(), settings);
+                authority.issue(SpiffeId.Role.NODE, host.name()), started.listen(), started.address(), grace, settings);
     }
 
     @Override
@@ -94,11 +119,15 @@ public final class StartedWorkers implements Workers {
     }
 
     private ClusterRuntime newClient(RuntimeListener listener) {
-        return list.newMember(authority.issue(SpiffeId.Role.CLIENT, "program"))
+        ClusterRuntime client = list.newMember(authority.issue(SpiffeId.Role.CLIENT, "program"))
                 .replica()
+                .reconnectGrace(grace)
                 .listener(listener)
                 .connectInBackground()
                 .start();
+        clients.add(client);
+        var _ = client.left().thenRun(() -> clients.remove(client));
+        return client;
     }
 
     /// Lets the first calls of a client see all workers.
@@ -127,6 +156,7 @@ public final class StartedWorkers implements Workers {
 
     @Override
     public void end(boolean hasReturned) {
+        RunLog.hideBreaks();
         try (ExecutorService threads =
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
             supervisors.forEach(each -> threads.execute(() -> each.end(hasReturned)));

@@ -6,7 +6,6 @@ import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.WorkerOutput;
 import dev.hypha.cli.internal.run.worker.Assignment;
 import dev.hypha.cli.internal.run.worker.WorkerList;
-import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.transport.Backoff;
 import java.io.IOException;
@@ -14,16 +13,25 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Function;
 
 /// Keeps one worker running on a host: it starts the worker, waits for its end, and starts the next.
 final class Supervisor {
     /// Ctrl-C reaches the workers before this JVM begins to end, and is no loss to report.
     private static final Duration BEFORE_REPORT = Duration.ofMillis(300);
 
+    /// The run that the worker belongs to.
+    interface Owner {
+        Duration grace();
+
+        Assignment assign(Host host, Host.Started started);
+
+        /// Called after the end of a worker, and before its successor starts.
+        void lost(Host host) throws InterruptedException;
+    }
+
     private final Host host;
     private final Program program;
-    private final Function<Host.Started, Assignment> assignments;
+    private final Owner owner;
     private final WorkerList list;
     private final Messages messages;
     private final WorkerOutput output;
@@ -38,15 +46,10 @@ final class Supervisor {
     private boolean hasRun;
     private String lastProblem = "";
 
-    Supervisor(
-            Host host,
-            Program program,
-            Function<Host.Started, Assignment> assignments,
-            WorkerList list,
-            Messages messages) {
+    Supervisor(Host host, Program program, Owner owner, WorkerList list, Messages messages) {
         this.host = host;
         this.program = program;
-        this.assignments = assignments;
+        this.owner = owner;
         this.list = list;
         this.messages = messages;
         output = new WorkerOutput(host.name(), messages);
@@ -70,11 +73,9 @@ final class Supervisor {
 
     private Duration attempt() throws InterruptedException {
         try {
-            int exitCode = startWorker().awaitEnd();
+            String cause = startWorker().awaitEnd();
             isRunning = false;
-            String cause = exitCode == WorkerMain.DESERTED
-                    ? "the program was suspended or cut off for too long"
-                    : "exit code " + exitCode;
+            owner.lost(host);
             report("the worker is lost (" + cause + "), and starts again when its host answers");
             pauses.reset();
             return pauses.next();
@@ -90,13 +91,15 @@ final class Supervisor {
     private WorkerProcess startWorker() throws InterruptedException {
         Host.Started started;
         try {
-            started = host.start(program);
+            started = host.start(program, owner.grace());
         } catch (IOException e) {
             throw LaunchException.ofWorker("the worker cannot be started from this machine: " + e.getMessage());
         }
-        WorkerProcess process = new WorkerProcess(started.process(), output, list);
+        WorkerProcess process = started.wayBack().isPresent()
+                ? new KeptWorker(started.carrier(), started.wayBack().get(), output, list)
+                : new PipedWorker(started.carrier(), output, list);
         worker = Optional.of(process);
-        list.put(name(), process.start(assignments.apply(started)).toString());
+        list.put(name(), process.start(owner.assign(host, started)).toString());
         if (firstAttempt.getCount() == 0) {
             messages.say(name(), hasRun ? "the worker is back" : "the worker has joined");
         }

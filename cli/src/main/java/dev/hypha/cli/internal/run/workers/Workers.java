@@ -3,9 +3,15 @@ package dev.hypha.cli.internal.run.workers;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.spi.RuntimeListener;
+import java.time.Duration;
 
 /// Where the functions of a run execute.
 public interface Workers {
+    /// The setting for how long calls and workers wait for a broken connection.
+    String GRACE_KEY = "reconnect-grace";
+
+    Duration DEFAULT_GRACE = Duration.ofMinutes(5);
+
     /// Begins what takes long on other machines, and returns at once.
     default void launch(Program program) {}
 

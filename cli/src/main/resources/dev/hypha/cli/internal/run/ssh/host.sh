@@ -24,7 +24,7 @@
         (umask 077 && mkdir -p "$cache") || cannot_write
         digits='[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]'
         find "$cache" -maxdepth 1 -name "$digits$digits$digits$digits-*" -atime +30 -exec rm -rf {} +
-        draft='' receiver=''
+        draft='' receiver='' received=''
         watch_for_silence </dev/null >/dev/null 2>&1 3<&- &
         watcher=$!
         trap 'kill $watcher $receiver 2>/dev/null; rm -rf "$draft"' EXIT
@@ -51,16 +51,25 @@
     # Hosts may share a home, so the number of the process is not enough.
     name_draft() { draft="$cache/$1.$(uname -n).$$"; }
 
-    # receive NAME BYTES: answers when the bytes may come, and again when they are stored.
+    # receive NAME BYTES: answers when the bytes may come, and again when they have.
     receive() {
+        store_received
         name_draft "$1"
         answer
         head -c "$2" <&3 >"$draft" & # in the background, because only `wait` lets a trap run at once
         receiver=$!
-        wait $receiver && [ $(wc -c <"$draft") -eq "$2" ] && mv -f "$draft" "$cache/$1" || cannot_write
-        receiver=''
+        wait $receiver && [ $(wc -c <"$draft") -eq "$2" ] || cannot_write
+        receiver='' received=$1
         answer
     }
+
+    # Only the next call proves that the last bytes were the file's, and not the farewell of a program that was killed.
+    store_received() {
+        [ -z "$received" ] || mv -f "$draft" "$cache/$received" || cannot_write
+        received=''
+    }
+
+    end_receiving() { store_received; answer; }
 
     # find_java VERSION FOLDER: the home of that version or a later one, or nothing. FOLDER is that of unpack_java.
     find_java() {
@@ -77,7 +86,7 @@
         [ -x "$java/bin/java" ] && [ "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$java/release")" -ge "$1" ]
     } 2>/dev/null
 
-    # unpack_java ARCHIVE FOLDER
+    # unpack_java ARCHIVE FOLDER: its home.
     unpack_java() {
         name_draft "$2"
         java="$cache/$2"
@@ -85,7 +94,7 @@
         "$draft/$2/bin/java" -version </dev/null || fail 'the Java that was sent does not run there; install one'
         mv "$draft/$2" "$cache" || [ -x "$java/bin/java" ] || cannot_write # another run may have been faster
         rm -rf "$draft"
-        answer
+        answer "$java"
     }
 
     # share_classes LINKING JAR...: an option with which a worker starts sooner. The first worker that runs a call lists its
@@ -118,8 +127,19 @@
         rm -rf "$draft" "$cache/$name".list.*
     }
 
-    # start_worker ARGUMENT...: the worker takes over the input and the output, and watches for silence itself.
-    start_worker() {
+    # start_helper JAVA ARGUMENT...: a keeper or a relay. The host's options for Java are meant for the worker alone.
+    start_helper() {
+        java=$1
+        shift
+        for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
+            eval "[ -z \"\${$name:-}\" ] || export FOR_HYPHA_WORKER_$name=\"\$$name\""
+            unset $name
+        done
+        start_java "$@"
+    }
+
+    # start_java ARGUMENT...: the JVM takes over the input and the output, and watches for silence itself.
+    start_java() {
         # Without a locale that the host has, Java can use only ASCII in the names of files and in arguments.
         case $(locale charmap 2>/dev/null) in '' | ANSI* | *ASCII) export LC_ALL=C.UTF-8 ;; esac
         kill $watcher

@@ -1,4 +1,4 @@
-package dev.hypha.cli.internal.run.workers;
+package dev.hypha.cli.internal.run.keeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

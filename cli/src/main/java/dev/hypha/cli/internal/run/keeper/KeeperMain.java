@@ -1,0 +1,199 @@
+package dev.hypha.cli.internal.run.keeper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.cli.internal.run.worker.WorkerMain;
+import dev.hypha.core.internal.bridge.OutputBuffer;
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// The parent of a worker on another machine. Its first carrier is its own input and output. Later ones come through
+/// [RelayMain] to a port of loopback, so that not even a crash leaves a file.
+///
+/// It ends with its worker after a farewell, or when the command has been silent for too long.
+public final class KeeperMain {
+    /// `host.sh` puts this before the names of variables that are meant for the worker's JVM, and not for this one.
+    private static final String HIDDEN = "FOR_HYPHA_WORKER_";
+
+    private static final Duration SECRET_MAX = Duration.ofSeconds(30);
+    private static final int STRANGERS_MAX = 16;
+
+    private final Process worker;
+    private final PrintWriter input;
+    private final OutputBuffer printed = new OutputBuffer(System::nanoTime);
+    private final KeptOutput kept = new KeptOutput();
+    private final AtomicLong missedHeartbeats = new AtomicLong();
+    private final CountDownLatch ending = new CountDownLatch(1);
+    private final Semaphore strangers = new Semaphore(STRANGERS_MAX);
+    private final AtomicReference<Closeable> carrier = new AtomicReference<>(OutputStream.nullOutputStream());
+
+    private KeeperMain(Process worker) {
+        this.worker = worker;
+        input = new PrintWriter(worker.getOutputStream(), true, UTF_8);
+    }
+
+    /// The arguments of `java` that start a keeper.
+    ///
+    /// @param ofWorker those that start its worker
+    public static List<String> javaArguments(String hyphaJars, Duration grace, List<String> ofWorker) {
+        List<String> arguments = smallJvm(hyphaJars, KeeperMain.class);
+        arguments.add(Long.toString(WorkerMain.missedHeartbeatsMax(grace)));
+        arguments.addAll(ofWorker);
+        return arguments;
+    }
+
+    static List<String> smallJvm(String hyphaJars, Class<?> main) {
+        List<String> arguments = new ArrayList<>(
+                List.of("-Xms8m", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
+        arguments.addAll(List.of("-cp", hyphaJars, main.getName()));
+        return arguments;
+    }
+
+    /// Starts the worker before all else, because the user waits for that.
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
+        builder.command()
+                .set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        for (String name : System.getenv().keySet()) {
+            if (name.startsWith(HIDDEN)) {
+                builder.environment()
+                        .put(
+                                name.substring(HIDDEN.length()),
+                                builder.environment().remove(name));
+            }
+        }
+        new KeeperMain(builder.start()).run(Long.parseLong(arguments[0]));
+    }
+
+    private void run(long missedHeartbeatsMax) throws IOException, InterruptedException {
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            kept.add(
+                    Note.Kind.ADDRESS,
+                    String.join(
+                            " ",
+                            Long.toString(ProcessHandle.current().pid()),
+                            Integer.toString(server.getLocalPort())));
+            StreamThread.start("worker", this::followWorker);
+            StreamThread.start("carrier", () -> serveFirst(server));
+            while (!ending.await(WorkerMain.HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (missedHeartbeats.incrementAndGet() > missedHeartbeatsMax) {
+                    break; // the worker has counted as far, and ends by itself
+                }
+            }
+            if (!worker.waitFor(WorkerMain.endingMax(true))) {
+                worker.descendants().forEach(ProcessHandle::destroyForcibly);
+                worker.toHandle().destroyForcibly();
+            }
+        }
+    }
+
+    private void followWorker() throws InterruptedException {
+        Thread reader = StreamThread.start("output", () -> {
+            try (OutputStream to = printed.newStream(UTF_8)) {
+                String port = MarkedLines.next(worker.getInputStream(), WorkerMain.READY, to);
+                kept.add(Note.Kind.READY, port);
+                worker.getInputStream().transferTo(to);
+            }
+        });
+        while (!worker.waitFor(WorkerMain.OUTPUT_PERIOD)) {
+            kept.takeIfRoom(printed);
+        }
+        reader.join(WorkerMain.LAST_OUTPUT_MAX);
+        kept.take(printed);
+        kept.add(Note.Kind.EXIT, Integer.toString(worker.exitValue()));
+        if (worker.exitValue() == WorkerMain.DESERTED) {
+            Thread.sleep(WorkerMain.LAST_OUTPUT_MAX); // a suspended program reads the notes later
+            end();
+        }
+    }
+
+    private void serveFirst(ServerSocket server) throws IOException {
+        try {
+            Note secret = Note.read(System.in, OutputStream.nullOutputStream());
+            byte[] expected = secret.line().getBytes(UTF_8);
+            StreamThread.start("accept", () -> accept(server, expected));
+            serve(System.in, new FileOutputStream(FileDescriptor.out));
+        } finally {
+            if (!kept.wasConfirmed()) {
+                end(); // the command may not know where to find this keeper
+            }
+        }
+    }
+
+    private void accept(ServerSocket server, byte[] secret) throws IOException, InterruptedException {
+        while (true) {
+            strangers.acquire();
+            Socket socket = server.accept();
+            StreamThread.start("carrier", () -> {
+                try (socket) {
+                    if (beginsWith(socket, secret)) {
+                        serve(new BufferedInputStream(socket.getInputStream()), socket.getOutputStream());
+                    }
+                }
+            });
+        }
+    }
+
+    /// Other users of the host can reach the port too.
+    private boolean beginsWith(Socket socket, byte[] secret) throws IOException {
+        try {
+            socket.setSoTimeout((int) SECRET_MAX.toMillis());
+            byte[] given = socket.getInputStream().readNBytes(secret.length);
+            socket.setSoTimeout(0);
+            return MessageDigest.isEqual(secret, given);
+        } finally {
+            strangers.release();
+        }
+    }
+
+    /// Reads on when writing has failed, because the farewell of a killed program comes after that.
+    private void serve(InputStream in, OutputStream out) throws IOException {
+        carrier.getAndSet(out).close();
+        StreamThread.start("notes", () -> sendNotes(out));
+        while (true) {
+            Note note = Note.read(in, OutputStream.nullOutputStream());
+            missedHeartbeats.set(0);
+            kept.confirm(note.number());
+            switch (note.kind()) {
+                case INPUT -> input.println(note.text());
+                case END_OF_INPUT -> input.close();
+                case FAREWELL -> end();
+                default -> throw new IOException("the command cannot send " + note.kind());
+            }
+        }
+    }
+
+    private void sendNotes(OutputStream out) throws IOException, InterruptedException {
+        long sent = 0;
+        while (Objects.equals(carrier.get(), out)) {
+            Note next = kept.after(sent, WorkerMain.HEARTBEAT);
+            next.writeTo(out);
+            sent = next.number();
+        }
+    }
+
+    private void end() {
+        ending.countDown();
+        input.close();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.hypha.cli.internal.run.workers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.cli.internal.run.keeper.MarkedLines;
+import dev.hypha.cli.internal.run.report.WorkerOutput;
+import dev.hypha.cli.internal.run.worker.Assignment;
+import dev.hypha.cli.internal.run.worker.WorkerList;
+import dev.hypha.cli.internal.run.worker.WorkerMain;
+import dev.hypha.core.internal.bridge.OutputBuffer;
+import dev.hypha.spi.internal.BackgroundLoop;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.time.Duration;
+
+/// A worker that ends with the streams of one process: one on this machine, or one without a grace.
+final class PipedWorker extends WorkerProcess {
+    private final Process process;
+    private final WorkerOutput output;
+    private final PrintWriter input;
+    private final OutputBuffer printed = new OutputBuffer(System::nanoTime);
+    private final Thread reader = thread("output").unstarted(this::read);
+    private final BackgroundLoop heartbeats;
+
+    PipedWorker(Carrier carrier, WorkerOutput output, WorkerList list) {
+        process = carrier.process();
+        this.output = output;
+        input = new PrintWriter(carrier.input(), true, UTF_8);
+        heartbeats = whileAlive("heartbeat", WorkerMain.HEARTBEAT, () -> input.println(list.line()));
+        reader.start();
+        whileAlive("terminal", WorkerMain.OUTPUT_PERIOD, this::showOutput).start();
+    }
+
+    private BackgroundLoop whileAlive(String name, Duration period, Runnable round) {
+        return new BackgroundLoop(thread(name), () -> {
+            round.run();
+            return process.isAlive() ? period : BackgroundLoop.END;
+        });
+    }
+
+    @Override
+    void assign(Assignment assignment) {
+        input.println(assignment.line());
+        heartbeats.start();
+    }
+
+    @Override
+    void heartbeat() {
+        heartbeats.wake();
+    }
+
+    private void read() {
+        try (InputStream from = process.getInputStream();
+                OutputStream to = printed.newStream(UTF_8)) {
+            port.complete(Integer.parseInt(MarkedLines.next(from, WorkerMain.READY, to)));
+            from.transferTo(to);
+        } catch (IOException e) {
+            port.completeExceptionally(e);
+        }
+    }
+
+    private synchronized void showOutput() {
+        output.show(printed.take());
+    }
+
+    @Override
+    String awaitEnd() throws InterruptedException {
+        int exitCode = process.waitFor();
+        reader.join(WorkerMain.LAST_OUTPUT_MAX);
+        showOutput();
+        return causeOf(exitCode);
+    }
+
+    @Override
+    void end(boolean hasReturned) {
+        if (hasReturned) {
+            input.println(WorkerMain.FINISH);
+        }
+        input.close();
+        try {
+            if (!process.waitFor(WorkerMain.endingMax(hasReturned))) {
+                process.destroyForcibly();
+            }
+            var _ = awaitEnd();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
