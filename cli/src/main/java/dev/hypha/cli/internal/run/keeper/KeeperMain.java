@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The parent of a worker on another machine. Its first carrier is its own input and output. Later ones come through
+/// The parent of a worker on a host. Its first carrier is its own input and output. Later ones come through
 /// [RelayMain] to a port of loopback, so that not even a crash leaves a file.
 ///
 /// It ends with its worker after a farewell, or when the command has been silent for too long.

@@ -81,7 +81,7 @@ public final class SshHost implements Host {
                 var _ = shell.call("start_java", worker);
                 return new Host.Started(shell.carrier(), listen, address, Optional.empty());
             }
-            startHelper(shell, java, KeeperMain.javaArguments(hyphaJars, grace, worker));
+            startHelper(shell, java, withArchive(classCache, KeeperMain.javaArguments(hyphaJars, grace, worker)));
             return new Host.Started(
                     shell.carrier(),
                     listen,
@@ -91,6 +91,14 @@ public final class SshHost implements Host {
             shell.carrier().kill();
             throw e;
         }
+    }
+
+    /// The worker's archive of classes saves the keeper almost half of its start. Only the worker may list classes.
+    private static List<String> withArchive(String classCache, List<String> arguments) {
+        List<String> options = classCache.startsWith("-XX:SharedArchiveFile=")
+                ? WorkerMain.withClassCache(List.of("--enable-native-access=ALL-UNNAMED"), classCache)
+                : List.of();
+        return Stream.concat(options.stream(), arguments.stream()).toList();
     }
 
     private Carrier startRelay(String java, List<String> arguments) throws IOException, InterruptedException {

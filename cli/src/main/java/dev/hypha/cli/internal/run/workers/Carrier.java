@@ -22,7 +22,7 @@ public record Carrier(Process process, Process feeder) {
         return new Carrier(process, process);
     }
 
-    /// Starts a command whose input ends with [Note#FAREWELL], even if this JVM is killed. Without that, a host cannot
+    /// Starts a command whose input ends with [Note#FAREWELL], even if this JVM is killed. Otherwise a host cannot
     /// tell the program's end from a broken link. Windows has no shell to say it.
     public static Carrier startWithFarewell(List<String> command) throws IOException {
         if (!Files.isExecutable(Path.of(SHELL))) {

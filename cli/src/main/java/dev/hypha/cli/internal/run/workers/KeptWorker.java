@@ -27,10 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// A worker behind a keeper. A carrier that ends or falls silent is replaced without a word, because the program's
-/// client
-/// reports a break that matters to calls.
+/// client reports a break that matters to calls.
 final class KeptWorker extends WorkerProcess {
-    /// Heartbeats without a note. Counted, not timed, so that a suspended program does not take its pause for silence.
+    /// Heartbeats without a note. Counted, not timed, so that a pause of this JVM does not look like silence.
     private static final int CARRIER_SILENCE_MAX = 10;
 
     /// At the end there is less time to wait.
