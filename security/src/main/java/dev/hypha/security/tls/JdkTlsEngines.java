@@ -2,6 +2,8 @@ package dev.hypha.security.tls;
 
 import dev.hypha.security.SecurityProvider.Encryption;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -15,13 +17,20 @@ final class JdkTlsEngines implements TlsEngines {
     static final JdkTlsEngines INSTANCE = new JdkTlsEngines();
 
     private static final String[] PROTOCOLS = {"TLSv1.3"};
-    private static final String[] SUITES = {
-        "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"
-    };
+    private static final String[] SUITES =
+            suitesFor(System.getProperty("java.vm.info", "")).toArray(String[]::new);
 
     private static final String[] GROUPS = {"x25519", "secp256r1", "secp384r1"};
 
     private JdkTlsEngines() {}
+
+    /// Only the JVM's second compiler uses the processor's instructions for AES. Without it, as with
+    /// `-XX:TieredStopAtLevel=1`, ChaCha20 is five times as fast.
+    static List<String> suitesFor(String vmInfo) {
+        List<String> suites = new ArrayList<>(List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384"));
+        suites.add(vmInfo.contains("emulated-client") ? 0 : suites.size(), "TLS_CHACHA20_POLY1305_SHA256");
+        return suites;
+    }
 
     @Override
     public String name() {
