@@ -461,7 +461,8 @@ public final class Operator {
     }
 
     /// Declares a node dead on all workers and here, without waiting for the failure detector. Its calls end as after
-    /// any loss. If it still runs, it returns by itself. Other clients notice within six seconds.
+    /// any loss. If it still runs, it returns by itself. Other clients notice within six seconds, but their
+    /// connections with a reconnect grace still wait.
     ///
     /// @param node a node that is gone, such as one whose machine was switched off
     /// @return for each other worker, whether it still counted the node as present

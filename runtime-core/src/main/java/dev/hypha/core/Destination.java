@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.code.UnitOffers;
+import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.placement.Placer;
 import dev.hypha.placement.internal.Candidate;
 import dev.hypha.spi.NeedResources;
@@ -82,9 +83,12 @@ final class Destination implements Candidate {
         return processors;
     }
 
-    /// Whether a call could come here if the connection resumed.
+    /// Whether a call could come here if the connection resumed. Libraries find other nodes themselves.
     boolean isAwaitedFor(Call<?> call) {
-        return awaited != null && Placer.admits(awaited, call.placement().rules());
+        return awaited != null
+                && !FunctionNames.isInternal(call.function().name())
+                && (call.unit().isPresent() || canRun(call.function().id()))
+                && Placer.admits(awaited, call.placement().rules());
     }
 
     /// Whether the network would hold a call up on its way here.

@@ -162,14 +162,16 @@ final class Detours {
             link.outgoing().heldBack(Integer.MAX_VALUE).stream()
                     .filter(hasOther)
                     .forEach(link.outgoing()::takeBackHeld);
-            connectionOf(link).withdraw(Duration.ZERO, frame -> {
-                if (frame instanceof SpawnedCall<?> call && hasOther.test(call)) {
-                    call.attemptFailed(FailedAttempt.TAKEN_BACK, link);
-                    return true;
-                }
-                return false;
-            });
         }
+        // An ended call would keep its room, and so hold up its spawning thread.
+
+        connectionOf(link).withdraw(Duration.ZERO, frame -> {
+            if (frame instanceof SpawnedCall<?> call && (call.isDone() || hasOther.test(call))) {
+                call.attemptFailed(FailedAttempt.TAKEN_BACK, link);
+                return true;
+            }
+            return false;
+        });
     }
 
     /// Whether a call would go on if its node were lost. A callee may yet adopt a detached call that waits there.

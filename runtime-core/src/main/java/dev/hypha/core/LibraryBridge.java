@@ -80,6 +80,16 @@ final class LibraryBridge implements NodeBridge {
     }
 
     @Override
+    public Map<NodeId, PeerInfo> peersWithAbsent() {
+        return parts.base().services().peersWithAbsent();
+    }
+
+    @Override
+    public boolean hasGrace() {
+        return parts.base().reconnectGrace().isPositive();
+    }
+
+    @Override
     public OptionalLong featuresOf(NodeId worker) {
         @Nullable CallerLink link = parts.routing().destinations().linkTo(worker);
         return link == null

@@ -217,6 +217,13 @@ public final class NodeServices {
     ///
     /// @return a snapshot
     public Map<NodeId, PeerInfo> peers() {
+        Map<NodeId, PeerInfo> peers = peersWithAbsent();
+        peers.keySet()
+                .removeIf(each -> pipesByPeer.getOrDefault(each, List.of()).isEmpty());
+        return peers;
+    }
+
+    Map<NodeId, PeerInfo> peersWithAbsent() {
         Map<NodeId, PeerInfo> peers = new HashMap<>();
         pipes.keySet().forEach(each -> peers.put(each.peer().hello().node(), each.peer()));
         return peers;

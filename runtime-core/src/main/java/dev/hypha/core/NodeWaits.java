@@ -1,10 +1,8 @@
 package dev.hypha.core;
 
-import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.caller.WaitReason;
-import dev.hypha.core.internal.support.FunctionNames;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -64,14 +62,8 @@ final class NodeWaits {
         return Optional.of(new WaitReason.Successor(SUCCESSOR_PAUSE_NANOS));
     }
 
-    /// Libraries find other nodes themselves.
-    private boolean awaitsResumption(Call<?> call) {
-        return !FunctionNames.isInternal(call.function().name())
-                && destinations.all().stream().anyMatch(each -> each.isAwaitedFor(call));
-    }
-
     private long nanosLeft(SpawnedCall<?> call) {
-        if (awaitsResumption(call.call())) {
+        if (destinations.all().stream().anyMatch(each -> each.isAwaitedFor(call.call()))) {
             call.extras().search().restartWait();
             return RESUMPTION_LOOK_NANOS;
         }

@@ -130,6 +130,10 @@ final class PlacementReasons {
         List<Explanation.Verdict> verdicts = new ArrayList<>();
         for (Destination candidate : view.candidates()) {
             NodeId id = candidate.info().id();
+            if (candidate.isAwaitedFor(call)) {
+                verdicts.add(new Explanation.Verdict(id, true, 0, 0, "may run it when its connection resumes"));
+                continue;
+            }
             verdicts.add(refusal(candidate)
                     .map(why -> new Explanation.Verdict(id, false, 0, candidate.load(), why))
                     .orElseGet(() -> verdict(candidate, eligible, chosen, trouble.apply(id))));

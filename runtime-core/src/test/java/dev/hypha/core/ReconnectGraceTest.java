@@ -24,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
@@ -90,6 +91,7 @@ class ReconnectGraceTest {
         calls.add(spawnQueued());
         nodes.isolate(only);
         calls.add(spawnOnce("new"));
+        calls.addAll(client.spawnEverywhere(ReconnectGraceTestCalls.once(probe.name(), "everywhere")));
         probe.open();
         Await.until(
                 "many times the placement timeout",
@@ -99,7 +101,7 @@ class ReconnectGraceTest {
             assertEquals("a", each.join());
         }
         assertEquals(
-                List.of("new", "queued", "retried", "running"),
+                List.of("everywhere", "new", "queued", "retried", "running"),
                 probe.marks().stream().sorted().toList());
     }
 
@@ -157,6 +159,27 @@ class ReconnectGraceTest {
         nodes.heal(only);
         assertEquals(3, client.spawn(TestFunctionsCalls.add(1, 2)).join());
         assertEquals(List.of(), probe.marks());
+    }
+
+    @Test
+    void aDeadlineEndsTheWaitOfASpawnForRoom() throws Exception {
+        Worker only = nodes.add("a", 1);
+        only.relay().cut(true);
+        Await.until("the break", nodes.link(only).interruption()::isInterrupted);
+        assertInstanceOf(
+                Failure.TimedOut.class,
+                failure(client.spawn(TestFunctionsCalls.echo(new byte[70 << 20]).within(Duration.ofSeconds(1)))));
+    }
+
+    @Test
+    void librariesDoNotTakeAnAbsentNodeForConnected() throws Exception {
+        Worker only = nodes.add("a", 1);
+        nodes.isolate(only);
+        NodeBridge bridge = NodeBridge.of(client);
+        Await.until("it is left out", () -> bridge.peers().isEmpty());
+        assertEquals(Set.of(only.node().id()), bridge.peersWithAbsent().keySet());
+        nodes.heal(only);
+        Await.until("it is back", () -> bridge.peers().size() == 1);
     }
 
     /// Runs before the CANCEL behind it is read.

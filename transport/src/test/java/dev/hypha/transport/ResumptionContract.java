@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.testkit.internal.Await;
@@ -185,6 +186,16 @@ abstract class ResumptionContract extends CreditContract {
             assertEquals(TransportException.Code.DUPLICATE_NODE, e.code()); // its next attempt succeeds
         }
         assertHas(server.closeReason().message(), "another process has its name");
+    }
+
+    /// Detached calls need to know how the socket has ended.
+    @Test
+    void aVerdictOnAWaitingConnectionKeepsTheCauseOfItsBreak() throws Exception {
+        Connection connection = connect();
+        interrupt();
+        ManagedConnection.of(connection).giveUp(new CloseReason(CloseReason.Kind.DECLARED_DEAD, "its host says so"));
+        assertNotEquals(CloseReason.Kind.DECLARED_DEAD, client.closeReason().kind());
+        assertHas(client.closeReason().message(), "its host says so");
     }
 
     @Test

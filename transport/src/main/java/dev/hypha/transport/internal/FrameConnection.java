@@ -476,6 +476,9 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
     }
 
     private void giveUp(CloseReason why) {
+        if (resumption != null) {
+            resumption.giveUp(why.message()); // first, as the way in which the socket has ended tells more
+        }
         fail(
                 why.kind(),
                 why.kind() == CloseReason.Kind.DECLARED_DEAD ? Code.DECLARED_DEAD : Code.SILENT,

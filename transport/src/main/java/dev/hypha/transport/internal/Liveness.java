@@ -17,8 +17,9 @@ final class Liveness {
     private int reads;
     private boolean stopped;
     private int missed;
-    private long pingId;
+
     private long pingNanos = System.nanoTime();
+    private long socketNanos = pingNanos;
     private volatile long answeredPingNanos = pingNanos;
     private volatile long roundTripNanos;
 
@@ -67,7 +68,7 @@ final class Liveness {
     private void sendPing() {
         if (link.isOpen()) {
             pingNanos = System.nanoTime();
-            ping.accept(++pingId);
+            ping.accept(pingNanos);
         }
     }
 
@@ -82,16 +83,17 @@ final class Liveness {
         return answeredPingNanos - nanos >= 0;
     }
 
-    void answered(long id) {
-        if (id == pingId && id != 0) {
-            answeredPingNanos = pingNanos;
-            roundTripNanos = Math.max(1, System.nanoTime() - pingNanos);
+    /// @param sentNanos the id of the ping
+    void answered(long sentNanos) {
+        if (sentNanos - socketNanos >= 0 && pingNanos - sentNanos >= 0) {
+            answeredPingNanos = sentNanos;
+            roundTripNanos = Math.max(1, System.nanoTime() - sentNanos);
         }
     }
 
     /// Begins anew on another socket. The answer to an earlier ping would measure the break.
     void resumed() {
-        pingId++;
+        socketNanos = System.nanoTime();
         missed = 0;
     }
 

@@ -104,7 +104,6 @@ final class Resumption implements ResumingLink.Listener {
         });
     }
 
-    /// Ends the connection if it waits.
     void peerIsGone(String proof) {
         onLoop(() -> giveUp(proof));
     }
@@ -180,7 +179,8 @@ final class Resumption implements ResumingLink.Listener {
         }
     }
 
-    private void giveUp(String because) {
+    /// Ends the connection if it waits.
+    void giveUp(String because) {
         CloseReason why = interruption;
         if (why != null && !hasEnded) {
             hasEnded = true;

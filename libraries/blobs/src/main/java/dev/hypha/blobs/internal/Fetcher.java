@@ -69,7 +69,10 @@ final class Fetcher {
             @Nullable Lease arrived = leases.find(key.text());
             if (arrived != null) {
                 return arrived;
-            } else if (leases.now() - begun >= patience(troubles).toMillis()) {
+            } else if (workers.isAnyAbsent()) {
+                begun = leases.now();
+            } else if (leases.now() - begun >= patience(troubles).toMillis()
+                    && (troubles.isEmpty() || !workers.maySoonBeAbsent(Duration.ofMillis(leases.now() - begun)))) {
                 throw missing(key, troubles);
             }
             Thread.sleep(PAUSE);

@@ -101,7 +101,7 @@ public final class OwnedShares {
         checksums.put(key.text(), content.checksum());
         boolean isKept = false;
         try {
-            Reply reply = upload.toFirstOf(awaitWorkers(key)).reply();
+            Reply reply = sendThroughBreaks(upload, key);
             if (reply.status() == Status.DAMAGED) {
                 throw new IOException(
                         "the bytes of " + key + " have changed on their way; share a file after it is complete");
@@ -116,6 +116,21 @@ public final class OwnedShares {
             if (!isKept) {
                 share.close();
             }
+        }
+    }
+
+    /// Begins anew after a break, as long as a connection has a grace.
+    private Reply sendThroughBreaks(Upload upload, ValueKey key) throws IOException, InterruptedException {
+        long since = leases.now();
+        while (true) {
+            List<NodeId> candidates = awaitWorkers(key);
+            Reply reply = upload.toFirstOf(candidates).reply();
+            if (reply.status() != Status.ABSENT
+                    || candidates.isEmpty()
+                    || !(workers.isAnyAbsent() || workers.maySoonBeAbsent(Duration.ofMillis(leases.now() - since)))) {
+                return reply;
+            }
+            Thread.sleep(PAUSE);
         }
     }
 
@@ -143,6 +158,7 @@ public final class OwnedShares {
     private List<NodeId> awaitWorkers(ValueKey key) throws InterruptedException {
         long until = leases.now() + WORKER_WAIT.toMillis();
         while (workers.active().isEmpty() && leases.now() < until) {
+            until = workers.isAnyAbsent() ? leases.now() + WORKER_WAIT.toMillis() : until;
             Thread.sleep(PAUSE);
         }
         return workers.activeFor(key.id()).stream()

@@ -83,7 +83,7 @@ final class Leases {
     /// Ends the units whose owners are gone, and keeps the files of the others.
     synchronized void tend() {
         for (Lease each : List.copyOf(byVersion.values())) {
-            if (node.peers().containsKey(each.owner)) {
+            if (node.peersWithAbsent().containsKey(each.owner)) {
                 each.seenNanos = System.nanoTime();
                 transfers.renewProposals(each.owner);
             } else if (System.nanoTime() - each.seenNanos > GRACE.toNanos()) {

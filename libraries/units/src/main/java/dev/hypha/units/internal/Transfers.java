@@ -298,7 +298,8 @@ final class Transfers {
         boolean someExpired = proposals.values().removeIf(heard -> now - heard > PATIENCE.toNanos());
         endProposals();
         uploads.forEach((source, upload) -> {
-            if (now - upload.begunNanos > PATIENCE.toNanos() && !node.peers().containsKey(source.sender)) {
+            if (now - upload.begunNanos > PATIENCE.toNanos()
+                    && !node.peersWithAbsent().containsKey(source.sender)) {
                 discard(source);
             }
         });

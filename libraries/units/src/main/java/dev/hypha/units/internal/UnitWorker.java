@@ -149,7 +149,7 @@ final class UnitWorker {
         List<NodeId> active = workers.active();
         for (NodeId each : List.copyOf(toMeet)) {
             boolean isWorker = active.contains(each) && !each.equals(workers.self());
-            if (isWorker || !node.peers().containsKey(each)) {
+            if (isWorker || !node.peersWithAbsent().containsKey(each)) {
                 toMeet.remove(each);
             }
             if (isWorker) {

@@ -62,6 +62,12 @@ public interface NodeBridge {
     /// A snapshot of the connected nodes and clients that can exchange messages.
     Map<NodeId, PeerInfo> peers();
 
+    /// The same, with those that are silent, and whose connections wait for their grace.
+    Map<NodeId, PeerInfo> peersWithAbsent();
+
+    /// Whether this node offers a reconnect grace.
+    boolean hasGrace();
+
     /// The feature bits that this node shares with a worker of any release; empty if that is not connected.
     OptionalLong featuresOf(NodeId worker);
 

@@ -54,6 +54,8 @@ final class KeptWorker extends WorkerProcess {
     private volatile long received;
     private volatile boolean hasReturned;
     private volatile boolean isEnding;
+    /// Printing may block for any time, as behind a pager, and no note is read meanwhile.
+    private volatile boolean isPrinting;
     private volatile String cause = GONE;
 
     KeptWorker(Carrier first, Host.WayBack wayBack, WorkerOutput output, WorkerList list) {
@@ -129,9 +131,18 @@ final class KeptWorker extends WorkerProcess {
                 heartbeat(); // from this confirmation on, the keeper outlives its carrier
             }
             case READY -> port.complete(Integer.parseInt(note.text()));
-            case OUTPUT -> output.show(new OutputBuffer.Printed(List.of(note.text()), 0));
-            case DROPPED -> output.show(new OutputBuffer.Printed(List.of(), Long.parseLong(note.text())));
+            case OUTPUT -> show(new OutputBuffer.Printed(List.of(note.text()), 0));
+            case DROPPED -> show(new OutputBuffer.Printed(List.of(), Long.parseLong(note.text())));
             default -> throw new IOException("a keeper cannot send " + note.kind());
+        }
+    }
+
+    private void show(OutputBuffer.Printed printed) {
+        isPrinting = true;
+        try {
+            output.show(printed);
+        } finally {
+            isPrinting = false;
         }
     }
 
@@ -168,8 +179,10 @@ final class KeptWorker extends WorkerProcess {
     }
 
     private Duration beat() {
-        keeperSilence.incrementAndGet();
-        dropSilentCarrier();
+        if (!isPrinting) {
+            keeperSilence.incrementAndGet();
+            dropSilentCarrier();
+        }
         heartbeat();
         return WorkerMain.HEARTBEAT;
     }

@@ -23,6 +23,9 @@ public final class Workers {
     /// For a call that moves no bytes.
     public static final Duration QUESTION = Duration.ofSeconds(10);
 
+    /// After this time, pings have turned any silence into an absent worker.
+    private static final Duration UNNOTICED_MAX = Duration.ofSeconds(30);
+
     private final NodeBridge node;
 
     public Workers(NodeBridge node) {
@@ -41,6 +44,19 @@ public final class Workers {
     /// Whether a worker may be out of reach only for a moment.
     public boolean isAnyConnecting() {
         return !in(NodeInfo.State.CONNECTING).isEmpty();
+    }
+
+    /// Whether the connection to a silent worker waits for its grace.
+    public boolean isAnyAbsent() {
+        Set<NodeId> present = node.peers().keySet();
+        return node.peersWithAbsent().values().stream()
+                .anyMatch(peer -> peer.hello().runsCalls()
+                        && !present.contains(peer.hello().node()));
+    }
+
+    /// Whether attempts that have failed for so long may have met a break that the node has yet to notice.
+    public boolean maySoonBeAbsent(Duration failing) {
+        return node.hasGrace() && failing.compareTo(QUESTION) >= 0 && failing.compareTo(UNNOTICED_MAX) < 0;
     }
 
     /// Whether a worker drains. It cannot be asked, but it still sends what it has.
