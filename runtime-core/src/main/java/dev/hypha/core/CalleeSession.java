@@ -334,7 +334,7 @@ final class CalleeSession implements FrameHandler {
         node.services().closed(connection);
         forgetIfOver();
         inlets.onClosed(reason);
-        voting.leftBy(connection);
+
         if (interruption.closed(reason) && !node.status().isClosed()) {
             orphans.callerDead(false);
         }
@@ -343,6 +343,7 @@ final class CalleeSession implements FrameHandler {
             ErrorGuard.untilMemory(sentFailures::warn);
         }
         leaveCalls();
+        voting.leftBy(connection);
     }
 
     /// Cancels the calls whose outcomes nobody can receive, and leaves the detached ones to [OrphanedCalls].

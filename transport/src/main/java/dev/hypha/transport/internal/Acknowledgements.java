@@ -20,6 +20,7 @@ final class Acknowledgements {
 
     private final Link link;
     private final Consumer<OutgoingFrame> out;
+    private final Runnable reportLater = this::reportDue;
     private long received;
     private long reported;
     private long delayedFrom = Long.MAX_VALUE;
@@ -48,13 +49,13 @@ final class Acknowledgements {
         } else if (!isDue && received - reported >= delayedFrom) {
             bulkMoves();
             isDue = true;
-            link.schedule(
-                    () -> {
-                        isDue = false;
-                        report();
-                    },
-                    DELAY);
+            link.schedule(reportLater, DELAY);
         }
+    }
+
+    private void reportDue() {
+        isDue = false;
+        report();
     }
 
     private void report() {

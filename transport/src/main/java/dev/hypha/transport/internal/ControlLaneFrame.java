@@ -11,7 +11,15 @@ import java.util.function.Consumer;
 record ControlLaneFrame(Consumer<FrameWriter> body) implements OutgoingFrame {
     /// Creates a frame without a body.
     static ControlLaneFrame signal(byte type, long id) {
-        return new ControlLaneFrame(out -> out.begin(type, 0, id));
+        return new ControlLaneFrame(new Signal(type, id));
+    }
+
+    /// No lambda: the first ping may meet a full heap, and a lambda that fails to link stays unusable.
+    private record Signal(byte type, long id) implements Consumer<FrameWriter> {
+        @Override
+        public void accept(FrameWriter out) {
+            out.begin(type, 0, id);
+        }
     }
 
     @Override

@@ -14,6 +14,7 @@ final class Liveness {
     private final TransportOptions options;
     private final LongConsumer ping;
     private final Runnable silent;
+    private final Runnable starting = this::start;
     private int reads;
     private boolean stopped;
     private int missed;
@@ -56,7 +57,7 @@ final class Liveness {
         missed = reads > 0 ? 0 : missed + 1;
         reads = 0;
 
-        ErrorGuard.untilMemory(this::start); // first, so that a ping that fails is not the last one
+        ErrorGuard.untilMemory(starting); // first, so that a ping that fails is not the last one
         if (missed > options.pingsMissedMax()) {
             missed = 0;
             silent.run();
