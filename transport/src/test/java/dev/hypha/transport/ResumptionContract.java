@@ -18,11 +18,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The contracts of frames and of credit while a relay keeps breaking the socket, and the rules of the grace.
 @ExtendWith(LeakCheck.class)
+@Isolated("the leak detector belongs to the whole JVM")
 abstract class ResumptionContract extends CreditContract {
     TcpRelay relay;
 
