@@ -28,7 +28,7 @@ class SharingThroughBreaksTest {
             assertThrows(TimeoutException.class, () -> put.get(Workers.QUESTION.toSeconds() + 1, TimeUnit.SECONDS));
             cluster.faults().heal();
             try (Share<String> share = put.get()) {
-                assertEquals("prices", share.ref().get());
+                assertEquals("prices", sharing.get(share.ref()));
             }
         }
     }
