@@ -17,7 +17,8 @@ public record ProcessTurn(long begunNanos, int calls) {
         return new ProcessTurn(calls <= 1 ? now : begunNanos, calls + 1);
     }
 
-    public boolean goesOn(long now) {
-        return now - begunNanos < (calls < CALLS ? LONGEST_NANOS : SHORTEST_NANOS);
+    /// Whether the turn lasts, if its calls are spread over some children.
+    public boolean goesOn(int children, long now) {
+        return now - begunNanos < (calls / children < CALLS ? LONGEST_NANOS : SHORTEST_NANOS);
     }
 }

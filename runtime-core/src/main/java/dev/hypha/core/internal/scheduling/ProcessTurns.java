@@ -37,7 +37,7 @@ final class ProcessTurns<C> {
 
     void ended(Ticket<C> ticket, long now) {
         @Nullable Turn turn = running.isEmpty() ? null : running.remove(ticket);
-        if (turn != null && turn.time.goesOn(now)) {
+        if (turn != null && turn.time.goesOn(1, now)) {
             open.add(turn);
         }
     }

@@ -65,6 +65,19 @@ final class Claimer {
         final ClaimPause pause = new ClaimPause();
         ProcessTurn processTurn = ProcessTurn.NEW;
         long lastTurn;
+        /// The most calls that the worker has run at once in this turn. Each may have needed a child.
+        int childrenMax = 1;
+
+        boolean keepsProcessTurn(int running, long now) {
+            childrenMax = Math.max(childrenMax, running);
+            processTurn = processTurn.withCall(now);
+            if (processTurn.goesOn(childrenMax, now)) {
+                return true;
+            }
+            processTurn = ProcessTurn.NEW;
+            childrenMax = 1;
+            return false;
+        }
 
         Queue(CallKind kind) {
             this.number = kind.queue();
@@ -229,10 +242,9 @@ final class Claimer {
 
     /// @param slots those that are taken for the calls
     private int claimFrom(DurableStore store, long lease, Source source, int slots) {
-        long now = System.nanoTime();
-        source.queue.processTurn = source.queue.processTurn.withCall(now);
-        if (!(source.code.function instanceof ProcessFunction && source.queue.processTurn.goesOn(now))) {
-            source.queue.processTurn = ProcessTurn.NEW;
+
+        if (!(source.code.function instanceof ProcessFunction
+                && source.queue.keepsProcessTurn(runs.running() + slots, System.nanoTime()))) {
             source.queue.lastTurn = ++turns;
         }
         int started = 0;
