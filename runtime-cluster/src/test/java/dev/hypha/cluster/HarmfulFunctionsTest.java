@@ -57,13 +57,9 @@ class HarmfulFunctionsTest {
             Await.until(() ->
                     other.explain(HarmfulCalls.fillHeap().on(WORKER)).chosen().isPresent());
             awaitConnectionBack(other); // a full heap during the first one may rightly end the worker
-            for (int runs = 0; runs < 3; ) {
+            for (int i = 0; i < 3; i++) {
                 Failure failure = failure(other.spawn(HarmfulCalls.fillHeap().on(WORKER)));
-                // The error may hit the connection, which then ends under the next call.
-                assertTrue(
-                        failure.mayHaveRun() || failure instanceof Failure.NotStarted,
-                        () -> failure + "\n" + worker.output());
-                runs += failure.mayHaveRun() ? 1 : 0;
+                assertTrue(failure.mayHaveRun(), () -> failure + "\n" + worker.output());
             }
             JoinHandle<Void> reporting =
                     other.spawn(HarmfulCalls.reportAndWait().on(WORKER));
