@@ -2,6 +2,7 @@ package dev.hypha.durable;
 
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -313,6 +314,17 @@ abstract class DurableStoreContract {
         }
         assertEquals(List.of("known", "t0", "t2", "auto"), ids(claim(9)));
         assertEquals(1, store.claims().look(lease).notices().size());
+    }
+
+    @Test
+    void tidyingKeepsTheNoticeOfUnreadMessagesUntilItIsChecked() {
+        long seq = submit("a");
+        assertTrue(store.inbox().send(store.inbox().receiver("a"), new Inbox.Sent("item", "1", "1")));
+        assertTrue(store.orders().cancel(seq, false));
+        store.upkeep().tidy();
+        assertArrayEquals(new long[] {seq}, store.unreadMessages().endedWithNotices());
+        store.unreadMessages().dropNotices(new long[] {seq});
+        assertArrayEquals(new long[0], store.unreadMessages().endedWithNotices());
     }
 
     @Test

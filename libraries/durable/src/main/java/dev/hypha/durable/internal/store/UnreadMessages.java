@@ -33,6 +33,15 @@ public final class UnreadMessages {
                 sql.longs("SELECT DISTINCT seq FROM $notices n WHERE (SELECT 1 FROM $outcomes WHERE seq = n.seq) = 1"));
     }
 
+    /// Deletes the notices of ended calls that have been checked. A call that was retried since then keeps them.
+    public void dropNotices(long[] checked) {
+        if (checked.length > 0) {
+            var _ = database.single(sql -> sql.update(
+                    "DELETE FROM $notices WHERE seq {in} AND (SELECT 1 FROM $outcomes WHERE seq = $notices.seq) = 1",
+                    checked));
+        }
+    }
+
     /// The unread messages of those of some calls that have ended. Only one caller gets each finding.
     public List<Unread> claim(long[] seqs) {
         List<Unread> claimed = new ArrayList<>();

@@ -79,7 +79,9 @@ final class UpkeepLoop {
             long began = System.nanoTime();
             countAt = began + COUNT_PERIOD_NANOS;
             var _ = attempt(() -> {
-                RunWarnings.checkUnread(store, store.unreadMessages().endedWithNotices());
+                long[] ended = store.unreadMessages().endedWithNotices();
+                RunWarnings.checkUnread(store, ended);
+                store.unreadMessages().dropNotices(ended);
                 upkeep.tidy();
                 deadLetters = store.queries().deadLetters();
                 checkLimits(store.limits());
