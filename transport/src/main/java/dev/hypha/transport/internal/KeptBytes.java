@@ -3,12 +3,13 @@ package dev.hypha.transport.internal;
 import hypha.shaded.io.netty.buffer.ByteBuf;
 import hypha.shaded.io.netty.buffer.ByteBufUtil;
 import hypha.shaded.io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The bytes that a connection has written and its peer has not acknowledged. Used by the event loop.
+/// The bytes that a connection has written and its peer has not acknowledged. Not thread safe.
 final class KeptBytes {
     /// Smaller pieces are copied. Otherwise each ping of a quiet connection would keep a whole buffer of the writer.
     private static final int REFERENCE_MIN = 256;
@@ -34,6 +35,14 @@ final class KeptBytes {
                 size < REFERENCE_MIN ? Unpooled.wrappedBuffer(ByteBufUtil.getBytes(bytes)) : bytes.retainedSlice();
         written += size;
         pieces.add(new Piece(kept, written, now));
+    }
+
+    /// Keeps bytes of a buffer that its writer uses again.
+    void addCopy(ByteBuffer bytes, int from, int size, long now) {
+        byte[] copy = new byte[size];
+        bytes.get(from, copy);
+        written += size;
+        pieces.add(new Piece(Unpooled.wrappedBuffer(copy), written, now));
     }
 
     /// Frees what the peer has. An older count changes nothing: a repeated ACK follows the count of a resumption.

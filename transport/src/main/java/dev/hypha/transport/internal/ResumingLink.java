@@ -53,6 +53,11 @@ final class ResumingLink implements Link {
     private @Nullable PeerEvidence evidence;
     private long handshakeBytes;
     private long resumedNanos;
+
+    /// Whether the first socket is still in use; only that takes direct writes. This link's lock orders these with
+    /// acknowledgements, and with the socket's end.
+    private volatile boolean isAtHome = true;
+
     private volatile boolean flows = true;
     private volatile boolean full;
     private volatile boolean closed;
@@ -74,10 +79,9 @@ final class ResumingLink implements Link {
         listener = breaks;
         evidence = home.evidence();
         kept = new KeptBytes(handshakeBytes);
-        home.release(); // its second descriptor would keep a closed socket open
     }
 
-    void acknowledged(long count) {
+    synchronized void acknowledged(long count) {
         KeptBytes bytes = kept;
         if (bytes != null) {
             bytes.acknowledge(count);
@@ -132,7 +136,13 @@ final class ResumingLink implements Link {
         }
     }
 
+    private synchronized void leaveHome() {
+        isAtHome = false;
+        home.release(); // its second descriptor would keep a closed socket open
+    }
+
     private void detach() {
+        leaveHome();
         Socket old = socket;
         socket = null;
         flows = false;
@@ -346,17 +356,28 @@ final class ResumingLink implements Link {
 
     @Override
     public boolean canWriteNow() {
-        return kept == null && home.canWriteNow();
+        return isAtHome && !full && home.canWriteNow();
     }
 
     @Override
-    public int writeNow(ByteBuffer bytes, int from, int to) throws IOException {
-        return home.writeNow(bytes, from, to);
+    public synchronized int writeNow(ByteBuffer bytes, int from, int to) {
+        int taken;
+        try {
+            taken = isAtHome ? home.writeNow(bytes, from, to) : 0;
+        } catch (IOException e) {
+            return 0; // the event loop takes over, and finds the break
+        }
+        KeptBytes keeping = kept;
+        if (keeping != null && taken > 0) {
+            keeping.addCopy(bytes, from, taken, System.nanoTime());
+            full = keeping.size() >= keptMax;
+        }
+        return taken;
     }
 
     @Override
     public void release() {
-        home.release();
+        leaveHome();
     }
 
     @Override

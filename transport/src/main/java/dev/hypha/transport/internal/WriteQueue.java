@@ -62,6 +62,9 @@ final class WriteQueue {
     private volatile @Nullable CloseReason closed;
     private volatile boolean finished;
 
+    /// Set while a break may have left the rest of a direct write in the writer.
+    private volatile boolean wasCutOff;
+
     // Used only by the event loop.
     private boolean reading;
     private boolean heldForRead;
@@ -169,7 +172,7 @@ final class WriteQueue {
         if (!link.isOpen()) {
             return false; // it is closed or resumed later
         }
-        return outbox.isReady(link.isFull());
+        return wasCutOff || outbox.isReady(link.isFull());
     }
 
     /// Writes as the owner.
@@ -265,7 +268,10 @@ final class WriteQueue {
                 return true;
             }
             if (!link.isOpen()) {
+                wasCutOff = true;
                 return true;
+            } else if (wasCutOff) {
+                wasCutOff = false;
             }
             writer.gather(false);
             outbox.fill(rate.batchBytes(), link.isFull());
