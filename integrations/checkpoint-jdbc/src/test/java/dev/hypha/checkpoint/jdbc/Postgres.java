@@ -18,7 +18,7 @@ import javax.sql.DataSource;
 /// A real PostgreSQL on loopback, which can be killed and started again. One for all test classes, as it takes
 /// seconds to make; it ends with the JVM. Only the user `postgres` needs no password.
 public final class Postgres {
-    private static final int ATTEMPTS_MAX = 400;
+    private static final int LAUNCHES_MAX = 400;
 
     private static Postgres shared;
 
@@ -112,19 +112,23 @@ public final class Postgres {
         }
         command.add(info.command().orElseThrow());
         command.addAll(List.of(info.arguments().orElseThrow()));
+        if (System.getProperty("os.name").equals("Linux")) { // else it syncs thousands of files, one after the other
+            command.addAll(List.of("-c", "recovery_init_sync_method=syncfs"));
+        }
         return command;
     }
 
-    /// After [#kill].
+    /// After [#kill]. It waits as long as the server recovers, which takes longer with each table that tests have made.
     public void restart() throws IOException, InterruptedException {
         Process process = launch();
-        for (int attempt = 1; !accepts(); attempt++) {
-            if (attempt == ATTEMPTS_MAX) {
+        for (int launches = 1; !accepts(); ) {
+            if (launches == LAUNCHES_MAX) {
                 throw new IOException(
                         "PostgreSQL does not start again: " + Files.readString(data.resolve("again.log")));
             }
             if (!process.isAlive()) { // those it had before have not all ended yet
                 process = launch();
+                launches++;
             }
             Thread.sleep(50);
         }
