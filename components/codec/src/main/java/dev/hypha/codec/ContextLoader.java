@@ -2,6 +2,7 @@ package dev.hypha.codec;
 
 import java.lang.reflect.Modifier;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.fory.Fory;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +13,33 @@ final class ContextLoader {
     private final @Nullable ClassLoader classes;
 
     ContextLoader(TypeTable types) {
-        classes = types.ids().keySet().stream()
-                .filter(type -> type.getClassLoader() != null
-                        && !Objects.equals(type.getClassLoader(), Fory.class.getClassLoader()))
-                .filter(type -> !isPublic(type))
+        classes = foundByName(types)
                 .findFirst()
                 .map(type -> new OfTable(type.getClassLoader(), types))
                 .orElse(null);
+    }
+
+    /// Whether generated code would find the wrong class for a type. It asks Fory's own loader first, which has a
+    /// second
+    /// copy where the application's jars are on the class path too.
+    static boolean isShadowed(TypeTable types) {
+        return foundByName(types).filter(type -> !type.isArray()).anyMatch(type -> {
+            try {
+                return !Class.forName(type.getName(), false, Fory.class.getClassLoader())
+                        .equals(type);
+            } catch (ClassNotFoundException e) {
+                return false;
+            } catch (LinkageError e) {
+                return true;
+            }
+        });
+    }
+
+    private static Stream<Class<?>> foundByName(TypeTable types) {
+        return types.ids().keySet().stream()
+                .filter(type -> type.getClassLoader() != null
+                        && !Objects.equals(type.getClassLoader(), Fory.class.getClassLoader()))
+                .filter(type -> !isPublic(type));
     }
 
     private static boolean isPublic(Class<?> type) {

@@ -48,7 +48,7 @@ final class ForyFactory {
             boolean generatesCode,
             List<ClassLoader> unloadable) {
         this.generators = unloadable.stream().collect(Collectors.toMap(each -> each, CodeGenerator::new));
-        this.generatesCode = generatesCode && JdkAccess.allowsGeneratedCode();
+        this.generatesCode = generatesCode && JdkAccess.allowsGeneratedCode() && !ContextLoader.isShadowed(types);
         this.types = types;
         this.standIns = standIns;
         this.limits = limits;
