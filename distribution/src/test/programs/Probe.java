@@ -28,7 +28,7 @@ class Probe {
 
     @DistributedFunction
     static String property(String name) {
-        return System.getProperty(name);
+        return System.getProperty(name, System.getenv(name));
     }
 
     @DistributedFunction
@@ -86,8 +86,7 @@ class Probe {
             case "fail" -> runtime.spawn(ProbeCalls.fail(Integer.parseInt(words[1]))).outcome().getClass();
             case "dial" -> dial(runtime, words[1]);
             case "hook" -> {
-                Call<Greeting> never = ProbeCalls.greet("late").on(Placement.ANY.requiring("gpu", 1));
-                var last = new FutureTask<>(() -> runtime.spawn(never.retrying(RetryPolicy.during(Duration.ofHours(1)))).join());
+                var last = new FutureTask<>(() -> runtime.spawn(ProbeCalls.greet("late")).join());
                 Runtime.getRuntime().addShutdownHook(new Thread(last));
                 yield "waits for a call at the end";
             }

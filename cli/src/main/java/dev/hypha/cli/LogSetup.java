@@ -63,7 +63,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     public ExecutionStatus configure(LoggerContext context) {
         DefaultJoranConfigurator files = new DefaultJoranConfigurator();
         files.setContext(context);
-        ExecutionStatus byFile = files.configure(context);
+        ExecutionStatus byFile = DefaultLog.ignoresFiles() ? ExecutionStatus.NEUTRAL : files.configure(context);
         if (byFile == ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY) {
             TaskLogAppender.addTo(context);
             return byFile;

@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -28,13 +30,16 @@ abstract class RunFixture {
     static final String PRIMES_RESULT = "78498 primes below a million";
 
     /// Shared, so that each program is compiled once.
-    private static final Path CACHE = Path.of("target/run-cache").toAbsolutePath();
+    static final Path CACHE = Path.of("target/run-cache").toAbsolutePath();
 
     /// The JVMs of short forms start with less work.
     private static final List<String> JVM_OPTIONS =
             Trial.FULL ? List.of() : List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
+
+    /// For the commands that start from now on.
+    final Map<String, String> variables = new HashMap<>();
 
     @TempDir
     Path folder;
@@ -60,6 +65,7 @@ abstract class RunFixture {
         // A shell starts background jobs with Ctrl-C ignored, and their children inherit that.
         ProcessBuilder builder = Programs.builder(
                 List.of(join(words, "env", "--default-signal=INT", Programs.HOME.resolve("bin/hypha"))));
+        builder.environment().putAll(variables);
         builder.environment().put("XDG_CACHE_HOME", CACHE.toString());
         // With -Xshare, the launcher makes no cache of classes in the background.
         builder.environment().put("JDK_JAVA_OPTIONS", "-Xshare:auto -Xmx512m " + String.join(" ", JVM_OPTIONS));

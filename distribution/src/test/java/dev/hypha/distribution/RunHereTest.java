@@ -27,7 +27,8 @@ class RunHereTest extends RunFixture {
     @Test
     void argumentsInputAndExitCodeAreTheProgramsAndASummaryEndsTheRun() throws Exception {
         Files.writeString(folder.resolve("file"), "expanded");
-        ChildJvm probe = run("--console", PROBE, "a b", "--class-path", "@file", "--help", "--", "");
+        ChildJvm probe =
+                run("--console", "--report=calls.jsonl", PROBE, "a b", "--class-path", "@file", "--help", "--", "");
         probe.await("arguments [a b, --class-path, @file, --help, --, ]");
         ask(probe, "greet hello");
         ask(probe, "fail 1");
@@ -44,7 +45,16 @@ class RunHereTest extends RunFixture {
                 "hypha: 4 calls in ",
                 "2 succeeded, 2 threw",
                 "2 calls of Probe.fail threw java.lang.ArithmeticException",
-                "bad input 1");
+                "bad input 1",
+                "failed: input=1, input=2");
+        assertEquals(
+                Files.readAllLines(Path.of("src/test/resources/report-1.jsonl")),
+                Files.readAllLines(folder.resolve("calls.jsonl")).stream()
+                        .map(line -> line.replaceAll("worker-\\d", "worker-1")
+                                .replaceAll("illis\":\\d+", "illis\":0")
+                                .replaceAll("[-\\d]+T[:.\\d]+Z", "2027-01-01T00:00:00Z"))
+                        .sorted()
+                        .toList());
         assertEquals(
                 List.of(false, false),
                 workers.stream().map(ProcessHandle::isAlive).toList());

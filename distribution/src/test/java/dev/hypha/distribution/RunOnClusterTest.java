@@ -26,7 +26,9 @@ class RunOnClusterTest extends RunFixture {
         Files.writeString(
                 folder.resolve("node.yaml"),
                 "{listen: 'tcp://127.0.0.1:0', units: {folder: units, trusted-keys: ['" + key.publicKey() + "']}}");
+        variables.put("TZ", "Pacific/Chatham");
         ChildJvm node = hypha("node", "--config", "node.yaml", "--name", "old");
+        variables.clear();
         Files.writeString(folder.resolve("hypha.yaml"), "peers: ['" + node.endpoint() + "']");
         ChildJvm ann = runOnCluster(PROBE);
         ChildJvm bob = runOnCluster(editedProbe());
@@ -34,6 +36,7 @@ class RunOnClusterTest extends RunFixture {
         assertHas(ask(ann, "greet ann"), "first edition");
         assertHas(ask(bob, "greet bob"), "second edition");
         assertHas(ask(bob, "relay old"), "second edition");
+        ann.await("old: HYP-LAUNCH-006 its zone and locale are Pacific/Chatham");
         ann.await("[old] printed ann");
         bob.await("logged bob");
         assertHas(runOnCluster(PRIMES).endsWith(0), PRIMES_RESULT);

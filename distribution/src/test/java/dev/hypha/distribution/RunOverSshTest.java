@@ -10,6 +10,7 @@ import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.PortClaims;
 import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +61,32 @@ class RunOverSshTest extends RunFixture {
     }
 
     @Test
+    void aHostWithoutAHomeUsesAPrivateFolderAndMayKeepItsZone() throws Exception {
+        Path foreign = Files.createDirectories(folder.resolve("foreign"));
+        host("homeless", "export HOME=/proc/none TZ=America/Lima TMPDIR=" + folder);
+        host("trapped", "export HOME=/proc/none TMPDIR=" + foreign + "; mkdir -m 777 $TMPDIR/hypha-run-$(id -u)");
+
+        ChildJvm probe = runOn(
+                "homeless,trapped",
+                "--host-defaults",
+                "--setting=reconnect-grace=0",
+                "--env=KUBECONFIG",
+                "-Dhttp.proxyPort=3128",
+                PROBE);
+
+        assertEquals("[America/Lima]", ask(probe, "property user.timezone"));
+        assertEquals("[/dev/null]", ask(probe, "property KUBECONFIG"));
+        assertEquals("[null]", ask(probe, "property http.proxyPort"));
+        assertHas(
+                finish(probe),
+                "is no private folder",
+                "running on homeless (1 of 2",
+                "HYP-LAUNCH-006",
+                "http.proxyPort",
+                "a quarter of");
+    }
+
+    @Test
     @Tag("long")
     void aHostWithoutJavaGetsOneOnce() throws Exception {
         SshServer host = host("bare", withoutJava());
@@ -97,7 +124,7 @@ class RunOverSshTest extends RunFixture {
         ask(first, "hook");
         first.signal("INT");
         second.kill();
-        assertHas(first.endsWith(130), "3 succeeded");
+        assertHas(first.endsWith(130), "4 succeeded");
         host.assertClean();
     }
 

@@ -29,7 +29,7 @@ class TemporaryUnitTest implements TemporaryUnit.Listener {
     public void printed(NodeId worker, OutputBuffer.Printed output) {}
 
     @Override
-    public void loaded(NodeId worker) {
+    public void loaded(NodeId worker, String defaults) {
         news.add("loaded on " + worker);
     }
 

@@ -50,6 +50,8 @@ class ArchitectureTest {
             blobs.internal.transfer: units
             # Queries and functions have their child JVMs from the same pool.
             core.internal.children: processes sql-duckdb
+            # Local workers of `hypha run` lead their own sessions, as those children do.
+            core.internal.children.ProcessSessions: cli
             # A child JVM runs a call with the node's own parts, and answers in the node's own form.
             core.internal.callee: processes
             core.internal.scheduling.ProcessTurn: durable

@@ -30,6 +30,9 @@ public final class ClassPathCheck {
 
     /// The entries of `--class-path`, which follow Hypha's.
     public static final String GIVEN = "hypha.class-path.given";
+    /// Set for a worker of `hypha run`.
+    public static final String OF_RUN = "hypha.class-path.of-run";
+
     /// The entries that follow these.
     static final String AFTER = "hypha.class-path.after";
     /// The folder of [BootJars], which is among the latter.
@@ -140,14 +143,18 @@ public final class ClassPathCheck {
                 .toList());
         FunctionsLoader loader =
                 new FunctionsLoader(user, all.stream().filter(isOwn).toList());
+        boolean isOfRun = properties.containsKey(OF_RUN);
         String unpacked = properties.getProperty(UNPACKED);
         for (ClassPathEntry entry : user) {
             SharedPackages.Overlap overlap = shared.with(entry);
-            if (overlap.packages().isEmpty() || overlap.isCopy()) {
-                continue;
+            boolean isCopy = overlap.isCopy(); // even a copy would find Hypha's jars as its plug-ins
+            if (isolation.isEmpty()
+                    && (isOfRun || !isCopy)
+                    && !overlap.only(name -> !loader.shares(name)).packages().isEmpty()) {
+                isolation = Optional.of(isOfRun ? loader.forRun() : loader);
             }
-            if (!overlap.only(name -> !loader.shares(name)).packages().isEmpty()) {
-                isolation = Optional.of(loader);
+            if (overlap.packages().isEmpty() || isCopy) {
+                continue;
             }
             SharedPackages.Overlap clients =
                     overlap.only(name -> CLIENTS.stream().anyMatch(name::startsWith));

@@ -24,6 +24,8 @@ import java.util.zip.ZipFile;
 ///
 /// @param path where it is; it may not exist
 public record ClassPathEntry(Path path) {
+    private static final String AT_START = System.getProperty("java.class.path");
+
     /// The entries of a class path, with `*` replaced by the jars of its folder as Java does.
     public static List<ClassPathEntry> of(String classPath) {
         List<ClassPathEntry> entries = new ArrayList<>();
@@ -38,8 +40,13 @@ public record ClassPathEntry(Path path) {
         return entries;
     }
 
+    /// The class path with which this JVM has started, without the program of `hypha run`.
+    public static String pathOfThisJvm() {
+        return AT_START;
+    }
+
     public static List<ClassPathEntry> ofThisJvm() {
-        return of(System.getProperty("java.class.path"));
+        return of(AT_START);
     }
 
     /// Writes a class path.

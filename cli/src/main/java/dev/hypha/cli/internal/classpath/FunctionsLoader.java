@@ -2,12 +2,14 @@ package dev.hypha.cli.internal.classpath;
 
 import dev.hypha.spi.internal.CopyableLoader;
 import dev.hypha.spi.internal.SharedApi;
+import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.util.Arrays;
+import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.ServiceConfigurationError;
@@ -24,6 +26,11 @@ public final class FunctionsLoader extends URLClassLoader implements CopyableLoa
     /// These find their plug-ins by the context class loader, and there is one of each in a process.
     private static final List<String> ONCE = List.of("ch.qos.logback.", "io.opentelemetry.");
 
+    private static final String SERVICES = "META-INF/services/";
+    private static final String OF_RUN = " of a run";
+
+    private final String setting;
+    private final URLClassLoader user;
     private final URLClassLoader own;
     private final List<String> shared;
 
@@ -34,17 +41,38 @@ public final class FunctionsLoader extends URLClassLoader implements CopyableLoa
                 urls(Stream.concat(user.stream(), others.stream()).toList()));
     }
 
-    /// @param userEntries how many of the first entries are the user's
-    FunctionsLoader(String userEntries, URL[] entries) {
+    /// @param setting how many of the first entries are the user's, and whether it is [#forRun]
+    FunctionsLoader(String setting, URL[] entries) {
         super("functions", entries, getPlatformClassLoader());
-        own = new URLClassLoader(Arrays.copyOfRange(entries, Integer.parseInt(userEntries), entries.length), null);
+        this.setting = setting;
+        int userEntries = Integer.parseInt(setting.replace(OF_RUN, ""));
+        user = new URLClassLoader(Arrays.copyOf(entries, userEntries), null);
+        own = new URLClassLoader(Arrays.copyOfRange(entries, userEntries, entries.length), null);
         shared = Stream.concat(SharedApi.prefixes(this, hypha()).stream(), ONCE.stream())
                 .toList();
     }
 
     @Override
     public String setting() {
-        return Integer.toString(getURLs().length - own.getURLs().length);
+        return setting;
+    }
+
+    /// A loader in which the user's libraries find none of Hypha's as their plug-ins. Under `java` and on hosts, these
+    /// are not there.
+    public FunctionsLoader forRun() {
+        return new FunctionsLoader(setting + OF_RUN, getURLs());
+    }
+
+    @Override
+    public Enumeration<URL> findResources(String name) throws IOException {
+        return setting.endsWith(OF_RUN) && name.startsWith(SERVICES) && isOfUser(name.substring(SERVICES.length()))
+                ? user.findResources(name)
+                : super.findResources(name);
+    }
+
+    private boolean isOfUser(String type) {
+        return shared.stream().noneMatch(type::startsWith)
+                && user.findResource(type.replace('.', '/') + ".class") != null;
     }
 
     private static ClassLoader hypha() {
@@ -73,10 +101,16 @@ public final class FunctionsLoader extends URLClassLoader implements CopyableLoa
                 : super.loadClass(name, resolve);
     }
 
-    /// Makes it the loader in which this thread, and those that it starts, find functions.
+    /// Makes it the loader in which this thread, those that it starts, and the common pool find functions.
+    public void makeContext() {
+        Thread.currentThread().setContextClassLoader(this);
+        CommonPoolThreads.use(this);
+    }
+
+    /// As [#makeContext], and registers its JDBC drivers.
     public void install() {
         var _ = DriverManager.getDrivers(); // those for Hypha's own use, by the present context class loader
-        Thread.currentThread().setContextClassLoader(this);
+        makeContext();
         Iterator<Driver> drivers = ServiceLoader.load(Driver.class, this).iterator();
         try {
             drivers.forEachRemaining(_ -> {}); // they register themselves

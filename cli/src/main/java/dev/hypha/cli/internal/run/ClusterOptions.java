@@ -1,6 +1,8 @@
 package dev.hypha.cli.internal.run;
 
+import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.worker.RunLog;
 import dev.hypha.cli.internal.run.workers.ClusterWorkers;
 import dev.hypha.cli.internal.run.workers.Workers;
 import dev.hypha.cluster.ClusterConfig;
@@ -42,7 +44,7 @@ final class ClusterOptions {
     private @Nullable Path directory;
 
     /// @throws IllegalArgumentException if an option is missing, or a setting is wrong
-    Workers workers(Map<String, String> environment, Messages messages) {
+    Workers workers(Map<String, String> environment, RunCache cache, Messages messages) {
         if (deployKey == null) {
             throw new IllegalArgumentException(
                     "a running cluster takes only signed code; add --deploy-key with a key that is in"
@@ -58,12 +60,13 @@ final class ClusterOptions {
         if (directory != null) {
             variables.put("HYPHA_SECURITY_DIRECTORY", directory.toString());
         }
+        RunLog.start();
         ClusterConfig config =
                 file == null ? ClusterConfig.ofEnvironment(variables) : ClusterConfig.load(file, variables);
         if (config.mode() == ClusterConfig.Mode.LOCAL) {
             throw new IllegalArgumentException(
                     "--deploy-key needs a cluster; add --peer, or --config with a file that has peers");
         }
-        return new ClusterWorkers(config, KeyFile.read(deployKey), messages);
+        return new ClusterWorkers(config, KeyFile.read(deployKey), cache, messages);
     }
 }

@@ -1,41 +1,46 @@
 package dev.hypha.cli.internal.run;
 
+import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.program.MainMethod;
 import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.report.CallReport;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.Summary;
+import dev.hypha.cli.internal.run.worker.RunLog;
 import dev.hypha.cli.internal.run.worker.RunPolicy;
 import dev.hypha.cli.internal.run.workers.Workers;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.Console;
 import dev.hypha.console.Tokens;
 import dev.hypha.security.SpiffeId;
-import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.internal.Launcher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// One run: starts the workers, runs the program, and cleans up when the JVM ends.
 final class Run extends Launcher {
-    private static final Duration AFTER_END = Duration.ofSeconds(1);
+    private final RunDescription description;
 
     private final Program program;
     private final Workers workers;
     private final Messages messages;
     private final Summary summary = new Summary();
-    private final Set<ClusterRuntime> openClients = ConcurrentHashMap.newKeySet();
+    private final Optional<CallReport> report;
+    private final List<RuntimeListener> listeners = new ArrayList<>(List.of(summary));
     private volatile boolean wasOpened;
     private volatile boolean hasReturned;
 
-    Run(Program program, Workers workers, Messages messages) {
-        this.program = program;
+    Run(RunDescription description, Workers workers, Optional<CallReport> report, Messages messages) {
+        this.description = description;
+        this.program = description.program();
+        this.report = report;
+        report.ifPresent(listeners::add);
         this.workers = workers;
         this.messages = messages;
     }
@@ -43,11 +48,13 @@ final class Run extends Launcher {
     /// Returns the program's exit code, unless the program exits by itself.
     int execute(List<String> arguments, boolean withConsole) throws IOException, InterruptedException {
         MainMethod main = MainMethod.of(program);
-        // A hook, so that System.exit and Ctrl-C end a run in the same way as a return.
-        Runtime.getRuntime().addShutdownHook(new Thread(this::end, "hypha-run-end"));
-        workers.launch(program);
+        Thread command = Thread.currentThread();
+        new ProgramJvm(messages)
+                .afterShutdownHooks(() -> end(command.equals(Thread.currentThread()) || MainMethod.runsOnThisThread()));
+        workers.launch(description);
         program.install();
-        workers.start(program, summary);
+        RunLog.adopt(program.jars());
+        workers.start(description, listeners);
         if (withConsole) {
             serveConsole();
         }
@@ -65,10 +72,7 @@ final class Run extends Launcher {
         @Nullable ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(program.classes());
         try {
-            ClusterRuntime client = workers.connect(program, summary);
-            openClients.add(client);
-            var _ = client.left().thenRun(() -> openClients.remove(client));
-            return client;
+            return workers.connect(program, listeners);
         } finally {
             thread.setContextClassLoader(before);
         }
@@ -81,7 +85,7 @@ final class Run extends Launcher {
 
     /// Its one user has the rights of the run, so the workers' policy alone decides.
     private void serveConsole() {
-        ClusterRuntime client = workers.connect(program, summary);
+        ClusterRuntime client = workers.connect(program, listeners);
         String token = Tokens.random();
         Console console = Console.builder(client)
                 .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -91,24 +95,24 @@ final class Run extends Launcher {
         messages.say("the console is at " + console.address() + "#token=" + token);
     }
 
-    private void end() {
-        // After Ctrl-C, ending the workers loses calls, which are no failures to report.
-        Optional<String> atInterruption = summary.text();
-        workers.end(hasReturned);
-        new BackgroundLoop("hypha-run-clients", this::failLateCalls).startAfter(AFTER_END);
-        (hasReturned ? summary.text() : atInterruption).ifPresent(messages::say);
+    /// Ending the workers fails their calls. A program that is still running, as after Ctrl-C, would take these for the
+    /// failures of its inputs, and might go on to write a partial result.
+    private void end(boolean isProgramOver) {
+        Optional<String> beforeEnd = summary.text();
+        boolean isComplete = isProgramOver && hasReturned;
+        if (isComplete) {
+            workers.end(true);
+        }
+        report.ifPresent(CallReport::close);
+        if (!isProgramOver) {
+            workers.abandon();
+        } else if (!isComplete) {
+            workers.end(false);
+        }
+        (isComplete ? summary.text() : beforeEnd).ifPresent(messages::say);
         if (hasReturned && !wasOpened) {
             messages.say(
                     "the workers got no calls, because the program did not call DistributedRuntime.open() without arguments");
         }
-    }
-
-    /// If the JVM is still there, a shutdown hook of the program may wait for workers that never come back.
-    private Duration failLateCalls() {
-        for (ClusterRuntime each : List.copyOf(openClients)) {
-            openClients.remove(each);
-            each.kill();
-        }
-        return AFTER_END;
     }
 }

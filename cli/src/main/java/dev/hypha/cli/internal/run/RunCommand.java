@@ -1,8 +1,13 @@
 package dev.hypha.cli.internal.run;
 
+import dev.hypha.cli.internal.classpath.CommonPoolThreads;
+import dev.hypha.cli.internal.run.description.JvmOptions;
+import dev.hypha.cli.internal.run.description.RunDescription;
+import dev.hypha.cli.internal.run.program.ModuleAccess;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.program.ProgramReader;
 import dev.hypha.cli.internal.run.program.RunCache;
+import dev.hypha.cli.internal.run.report.CallReport;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.workers.Workers;
@@ -10,7 +15,11 @@ import dev.hypha.cli.internal.support.Subcommand;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.spi.FileTrouble;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +63,19 @@ final class RunCommand extends Subcommand {
     @Option(names = "--main", paramLabel = "CLASS", description = "The class to run, if several have a main method.")
     private @Nullable String mainClass;
 
+    @Option(
+            names = "-D",
+            paramLabel = "NAME=VALUE",
+            mapFallbackValue = "",
+            description = "A system property for the program and its workers; repeat for more.")
+    private Map<String, String> properties = new LinkedHashMap<>();
+
+    @Option(names = "--keep-results", description = "Use remembered results although code or settings have changed.")
+    private boolean keepsResults;
+
+    @Option(names = "--report", paramLabel = "FILE", description = "List each call in this file, as JSON Lines.")
+    private @Nullable Path report;
+
     @Option(names = "--console", description = "Serve the web console while the program runs.")
     private boolean console;
 
@@ -69,7 +91,10 @@ final class RunCommand extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        CommonPoolThreads.register();
         Messages messages = new Messages(System.err);
+        setProperties();
+        RunDescription.ForWorkers forWorkers = describeWorkers();
         try {
             RunCache cache =
                     RunCache.open(surroundings().environment(), surroundings().clock());
@@ -77,11 +102,55 @@ final class RunCommand extends Subcommand {
             ProgramWords given = ProgramWords.split(words);
             Program program =
                     new ProgramReader(cache, err()).read(given.files(), classPath, Optional.ofNullable(mainClass));
-            return new Run(program, workers, messages).execute(given.arguments(), console);
+            RunDescription run = RunDescription.of(program, enter(program, messages), forWorkers);
+            return new Run(
+                            run,
+                            workers,
+                            Optional.ofNullable(report).map(file -> CallReport.open(file, messages)),
+                            messages)
+                    .execute(given.arguments(), console);
         } catch (IOException e) {
             throw LaunchException.ofProgram("the program's files cannot be prepared: " + e.getMessage() + " ("
                     + FileTrouble.of(e) + "); if that is Hypha's cache, set XDG_CACHE_HOME to a folder with room");
         }
+    }
+
+    private void setProperties() {
+        properties.forEach((name, value) -> {
+            if (name.isEmpty()) {
+                throw wrong("-D needs a name, as in -Dshop.tax=7");
+            } else if (JvmOptions.isReadAtStart(name)) {
+                throw wrong("Java reads " + name + " when it starts; write JDK_JAVA_OPTIONS=-D" + name
+                        + "=VALUE hypha run");
+            }
+            System.setProperty(name, value);
+        });
+        if (keepsResults) {
+            System.setProperty("hypha.remember.keep", "true");
+        }
+    }
+
+    private RunDescription.ForWorkers describeWorkers() {
+        try {
+            return ownWorkers == null
+                    ? RunDescription.ForWorkers.NOTHING
+                    : ownWorkers.describe(surroundings().environment());
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Makes this JVM that of the program, and returns the options that it then has.
+    private JvmOptions enter(Program program, Messages messages) throws IOException {
+        ProgramJvm jvm = new ProgramJvm(messages);
+        jvm.appendToClassPath(program);
+        List<String> added = new ArrayList<>();
+        for (ModuleAccess each : ModuleAccess.of(program.jars().getFirst())) {
+            jvm.grant(each);
+            added.add(each.option());
+        }
+        properties.forEach((name, value) -> added.add("-D" + name + "=" + value));
+        return JvmOptions.ofThisJvm(added);
     }
 
     private Workers chooseWorkers(RunCache cache, Messages messages) {
@@ -91,7 +160,7 @@ final class RunCommand extends Subcommand {
         }
         try {
             return cluster != null
-                    ? cluster.workers(surroundings().environment(), messages)
+                    ? cluster.workers(surroundings().environment(), cache, messages)
                     : Objects.requireNonNullElseGet(ownWorkers, WorkerOptions::new)
                             .workers(surroundings().environment(), cache, messages);
         } catch (IllegalArgumentException e) {

@@ -6,6 +6,7 @@
 /// | package | job |
 /// |---|---|
 /// | `program` | compiles, finds the jars, and calls `main` |
+/// | `description` | what the program and its workers start from |
 /// | `workers` | starts workers and keeps them running, or uses those of a cluster |
 /// | `ssh` | brings a worker's files and Java to a host |
 /// | `worker` | the process of a worker |

@@ -10,7 +10,23 @@ public final class DefaultLog {
     /// The name of its appender.
     public static final String APPENDER = "hypha";
 
+    private static volatile boolean ignoresFiles;
+
     private DefaultLog() {}
+
+    /// Runs the start of the log, which then is this one even if the user has a file for it.
+    public static void withoutFiles(Runnable start) {
+        ignoresFiles = true;
+        try {
+            start.run();
+        } finally {
+            ignoresFiles = false;
+        }
+    }
+
+    public static boolean ignoresFiles() {
+        return ignoresFiles;
+    }
 
     /// Whether this log is in use, and not one of the user.
     public static boolean isUsedBy(LoggerContext context) {

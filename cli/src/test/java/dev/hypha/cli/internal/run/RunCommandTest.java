@@ -29,6 +29,9 @@ class RunCommandTest {
             --setting reconnect-grace=x A.java   | reconnect-grace: 'x' is not a duration
             --port 7101 A.java                   | need --ssh
             --ssh a --workers 2 A.java           | name a host twice
+            --env A=secret A.java                | write A=VALUE hypha run --env A
+            --env a;b A.java                     | was 'a;b'
+            -Duser.timezone=UTC A.java           | write JDK_JAVA_OPTIONS=-Duser.timezone
             --ssh=-v A.java                      | '-v' is no host
             --ssh a;b A.java                     | 'a;b' is no host
             --ssh a --deploy-key k A.java        | has its own workers

@@ -5,6 +5,7 @@ import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import dev.hypha.core.internal.bridge.OutputCapture;
 import dev.hypha.core.internal.bridge.UnitHost;
+import dev.hypha.spi.internal.JvmDefaults;
 import dev.hypha.units.UnitException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -52,7 +53,7 @@ final class Leases {
         this.transfers = transfers;
     }
 
-    /// Loads a unit whose files the owner has uploaded.
+    /// Loads a unit whose files the owner has uploaded, and answers with this worker's zone and locale.
     Reply begin(Signed signed, NodeId owner) throws InterruptedException {
         UnitState state = states.verify(signed);
         // Else an old state of a deployed unit could come back this way, or another client could read the output.
@@ -65,7 +66,7 @@ final class Leases {
             versions.follow(state);
         }
         var _ = versions.load(state.active());
-        return Reply.OK;
+        return Reply.of(JvmDefaults.text());
     }
 
     synchronized Output takeOutput(NodeId owner, boolean isLast) {

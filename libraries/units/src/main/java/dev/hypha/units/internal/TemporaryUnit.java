@@ -47,7 +47,9 @@ public final class TemporaryUnit implements AutoCloseable {
         void printed(NodeId worker, OutputBuffer.Printed output);
 
         /// A worker has the code.
-        void loaded(NodeId worker);
+        ///
+        /// @param defaults its zone and locale; empty if its release does not tell them
+        void loaded(NodeId worker, String defaults);
 
         /// A worker does not take the code.
         void refused(NodeId worker, String why);
@@ -163,7 +165,7 @@ public final class TemporaryUnit implements AutoCloseable {
             }
             isLeased = !reply.isRefusal();
             if (isLeased) {
-                listener.loaded(id);
+                listener.loaded(id, reply.text());
             } else if (!reply.refusal().equals(refusal)) {
                 listener.refused(id, reply.refusal());
             }

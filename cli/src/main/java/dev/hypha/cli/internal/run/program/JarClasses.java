@@ -61,6 +61,28 @@ final class JarClasses {
         return used;
     }
 
+    /// Whether the jar has more than what the compiler and Hypha's processor write.
+    static boolean hasResources(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.stream()
+                    .map(ZipEntry::getName)
+                    .anyMatch(name -> !name.endsWith("/")
+                            && !name.endsWith(".class")
+                            && !(name.startsWith("META-INF/") && name.contains("hypha")));
+        }
+    }
+
+    /// The files of the interfaces for which the jar has providers.
+    static List<String> servicesOf(Path jar) throws IOException {
+        String folder = "META-INF/services/";
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.stream()
+                    .filter(entry -> !entry.isDirectory() && entry.getName().startsWith(folder))
+                    .map(entry -> entry.getName().substring(folder.length()).replace('.', '/') + ".class")
+                    .toList();
+        }
+    }
+
     /// Whether a class of the jar names a type of JDBC. A large jar is taken to, as reading it takes too long.
     static boolean mayUseJdbc(Path jar) throws IOException {
         if (Files.size(jar) > SMALL_BYTES) {

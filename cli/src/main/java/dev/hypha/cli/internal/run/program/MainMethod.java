@@ -57,6 +57,13 @@ public record MainMethod(Class<?> type, Method method) {
         return returned.get();
     }
 
+    /// Whether the caller was called by the program's main method.
+    public static boolean runsOnThisThread() {
+        return StackWalker.getInstance()
+                .walk(frames ->
+                        frames.skip(1).anyMatch(frame -> frame.getClassName().equals(MainMethod.class.getName())));
+    }
+
     private static Optional<Thread> anyOf(ThreadGroup group) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> !thread.isDaemon() && group.parentOf(thread.getThreadGroup()))

@@ -15,7 +15,12 @@ public record Program(List<Path> jars, String mainClass, FunctionsLoader classes
         if (jars.size() > 1 || JarClasses.mayUseJdbc(jars.getFirst())) {
             classes.install();
         } else {
-            Thread.currentThread().setContextClassLoader(classes);
+            classes.makeContext();
         }
+    }
+
+    /// Whether it is more than one jar of classes.
+    public boolean hasResources() throws IOException {
+        return jars.size() > 1 || JarClasses.hasResources(jars.getFirst());
     }
 }

@@ -47,7 +47,8 @@ public record ProgramReader(RunCache cache, PrintWriter warnings) {
         return new Program(
                 jars,
                 mainClass.isPresent() ? mainClass.get() : findMainClass(jars.getFirst(), files.getFirst()),
-                new FunctionsLoader(jars.stream().map(ClassPathEntry::new).toList(), ClassPathEntry.ofThisJvm()));
+                new FunctionsLoader(jars.stream().map(ClassPathEntry::new).toList(), ClassPathEntry.ofThisJvm())
+                        .forRun());
     }
 
     private void addLibraries(String given, Set<Path> jars) throws IOException {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -31,22 +32,42 @@ public final class WorkerJars {
             "/" + CORE_MODULES + "/target/[^/]*$", // in a checkout
             CORE_LIBRARIES + "-\\d[^/]*$"));
 
+    private static final Pattern IS_HYPHA = Pattern.compile("/(dev\\.hypha\\.|target/)[^/]*$");
+
     private WorkerJars() {}
 
-    /// The core, and the jars whose classes the program names, directly or through others of them.
+    /// The core, the jars whose classes the program names, directly or through others of them, and their plug-ins.
     public static List<Path> of(Program program, RunCache cache) throws IOException {
+        return choose(program.jars(), _ -> true, program, cache);
+    }
+
+    /// The libraries of others that the program's own code takes from Hypha. A unit does not see those of its node.
+    public static List<Path> forUnit(Program program, RunCache cache) throws IOException {
+        return choose(program.jars().subList(0, 1), WorkerJars::isLibrary, program, cache);
+    }
+
+    private static List<Path> choose(List<Path> users, Predicate<Path> mayBeChosen, Program program, RunCache cache)
+            throws IOException {
         List<Path> all = ClassPathEntry.ofThisJvm().stream()
                 .map(each -> each.path().toAbsolutePath().normalize())
-                .filter(Files::exists)
+                .filter(mayBeChosen.and(Files::exists))
                 .toList();
         Set<Path> needed = all.stream().filter(WorkerJars::isCore).collect(Collectors.toCollection(HashSet::new));
-        Queue<Path> unread = new ArrayDeque<>(program.jars());
+        Queue<Path> unread = new ArrayDeque<>(users);
         while (!unread.isEmpty()) {
             for (String used : usedBy(cache.asJar(unread.remove()), cache)) {
                 entryWith(used, program)
                         .filter(all::contains)
                         .filter(needed::add)
                         .ifPresent(unread::add);
+            }
+            if (unread.isEmpty() && needed.stream().anyMatch(WorkerJars::isLibrary)) {
+                for (Path each : all) {
+                    if (isLibrary(each) && !needed.contains(each) && isPlugIn(each, needed, program, cache)) {
+                        needed.add(each);
+                        unread.add(each);
+                    }
+                }
             }
         }
         List<Path> jars = new ArrayList<>();
@@ -56,6 +77,18 @@ public final class WorkerJars {
             }
         }
         return jars;
+    }
+
+    private static boolean isPlugIn(Path jar, Set<Path> of, Program program, RunCache cache) throws IOException {
+        return cache.linesAbout(jar, "services", JarClasses::servicesOf).stream()
+                .flatMap(service -> entryWith(service, program).stream())
+                .anyMatch(owner -> of.contains(owner) && isLibrary(owner));
+    }
+
+    private static boolean isLibrary(Path entry) {
+        return !isCore(entry)
+                && Files.isRegularFile(entry)
+                && !IS_HYPHA.matcher(entry.toString().replace('\\', '/')).find();
     }
 
     private static boolean isCore(Path entry) {

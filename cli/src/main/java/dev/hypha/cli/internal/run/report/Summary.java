@@ -26,11 +26,13 @@ import java.util.concurrent.atomic.LongAdder;
 /// Counts the calls that the program spawns: by outcome, by worker, and failures by cause. Thread safe.
 public final class Summary implements RuntimeListener {
     private static final int CAUSES_SHOWN = 10;
+    private static final int INPUTS_SHOWN = 5;
     private static final int EXAMPLE_CHARS_MAX = 300;
 
     private final Map<OutcomeKind, Long> outcomes = new EnumMap<>(OutcomeKind.class);
     private final Map<String, Long> shares = new TreeMap<>();
     private final Map<String, Failures> causes = new TreeMap<>();
+    private final List<CallName> firstFailed = new ArrayList<>();
     private final LongAdder spawned = new LongAdder();
     private final LongAdder retries = new LongAdder();
     private final LongAdder remembered = new LongAdder();
@@ -93,6 +95,9 @@ public final class Summary implements RuntimeListener {
 
     /// Messages often contain the input, so they are no part of the cause.
     private synchronized void countCause(Call<?> call, Failure failure) {
+        if (firstFailed.size() < INPUTS_SHOWN) {
+            firstFailed.add(new CallName(call));
+        }
         String what = failure instanceof Failure.Threw threw
                 ? "threw " + threw.thrown().type()
                 : words(OutcomeKind.of(failure)) + " (" + failure.code() + ")";
@@ -134,7 +139,23 @@ public final class Summary implements RuntimeListener {
         if (causes.size() > CAUSES_SHOWN) {
             lines.add("and " + Messages.count(causes.size() - CAUSES_SHOWN, "rarer cause"));
         }
+        if (!causes.isEmpty()) {
+            lines.add(failedInputs());
+        }
         return Optional.of(String.join(System.lineSeparator() + "  ", lines));
+    }
+
+    private String failedInputs() {
+        List<String> names = firstFailed.stream()
+                .flatMap(each -> each.text().stream())
+                .map(DisplayText::line)
+                .toList();
+        if (names.isEmpty()) {
+            return "to see which inputs fail, give each call a name with named(...)";
+        }
+        long more = causes.values().stream().mapToLong(Failures::count).sum() - names.size();
+        return "failed: " + String.join(", ", names)
+                + (more > 0 ? ", and " + Messages.number(more) + " more, which --report FILE lists" : "");
     }
 
     private String headline() {

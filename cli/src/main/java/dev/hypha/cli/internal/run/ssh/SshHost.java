@@ -1,8 +1,8 @@
 package dev.hypha.cli.internal.run.ssh;
 
+import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.keeper.KeeperMain;
 import dev.hypha.cli.internal.run.keeper.RelayMain;
-import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
@@ -11,7 +11,10 @@ import dev.hypha.cli.internal.run.workers.Host;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,7 +24,7 @@ import java.util.stream.Stream;
 public final class SshHost implements Host {
     private final SshTarget target;
     private final int port;
-    private final List<String> javaOptions;
+    private final Optional<String> workdir;
     private final Shipment shipment;
     private final Messages messages;
 
@@ -31,10 +34,11 @@ public final class SshHost implements Host {
     /// Describes a host, and does not connect yet.
     ///
     /// @param port the worker's; 0 for any free one
-    public SshHost(SshTarget target, int port, List<String> javaOptions, Shipment shipment, Messages messages) {
+    /// @param workdir the worker's folder; empty for that of the login
+    public SshHost(SshTarget target, int port, Optional<String> workdir, Shipment shipment, Messages messages) {
         this.target = target;
         this.port = port;
-        this.javaOptions = javaOptions;
+        this.workdir = workdir;
         this.shipment = shipment;
         this.messages = messages;
     }
@@ -55,27 +59,33 @@ public final class SshHost implements Host {
     }
 
     @Override
-    public Host.Started start(Program program, Duration grace) throws IOException, InterruptedException {
+    public Host.Started start(RunDescription run, Duration grace) throws IOException, InterruptedException {
         RemoteShell shell = connected.orElseGet(() -> new RemoteShell(target));
         connected = Optional.empty();
         try {
-            Shipment.Jars jars = shipment.jarsOf(program); // while ssh connects
+            Shipment.Jars jars = shipment.jarsOf(run.program()); // while ssh connects
             shell.logIn();
             String folder = shell.call("open_cache");
             String own = shell.call("own_address");
             String address = target.address(own);
-            sendMissing(shell, jars.all());
+            List<String> javaOptions = run.workerArguments();
+            if (!Collections.disjoint(sendMissing(shell, jars.all()), jars.ofHypha())) {
+                explainHeap(shell, javaOptions);
+            }
             String java = findOrSendJava(shell);
             String classCache = shell.call(
                     "share_classes",
-                    Stream.concat(Stream.of(linking()), jars.ofHypha().stream().map(ShippedFile::name))
+                    Stream.concat(
+                                    Stream.of(linking(javaOptions)),
+                                    jars.ofHypha().stream().map(ShippedFile::name))
                             .toList());
             String hyphaJars = classPath(folder, jars.ofHypha());
             List<String> worker = WorkerMain.javaArguments(
-                    WorkerMain.withClassCache(options(shell), classCache),
+                    WorkerMain.withClassCache(options(shell, javaOptions), classCache),
                     hyphaJars,
                     ":",
                     classPath(folder, jars.ofProgram()));
+            prepareWorker(shell, run.workers().variables());
             Endpoint.Tcp listen = new Endpoint.Tcp(own, port);
             if (grace.isZero()) {
                 var _ = shell.call("start_java", worker);
@@ -122,13 +132,40 @@ public final class SshHost implements Host {
     }
 
     /// Classes that are linked in advance load sooner, but a JVM with other modules or an agent ignores their archive.
-    private String linking() {
+    private static String linking(List<String> javaOptions) {
         return javaOptions.stream().anyMatch(each -> each.matches("(--|-javaagent|-agent).*"))
                 ? "-XX:-AOTClassLinking"
                 : "-XX:+AOTClassLinking";
     }
 
-    private List<String> options(RemoteShell shell) throws InterruptedException {
+    private void prepareWorker(RemoteShell shell, Map<String, String> variables) throws InterruptedException {
+        if (workdir.isPresent()) {
+            var _ = shell.call("enter", workdir.get());
+        }
+        for (Map.Entry<String, String> each : variables.entrySet()) {
+            var _ = shell.call("set_variable", each.getKey(), each.getValue());
+        }
+    }
+
+    /// Called at the first use of a host. A larger default would take the memory of child JVMs and native programs.
+    private void explainHeap(RemoteShell shell, List<String> javaOptions) throws InterruptedException {
+        if (javaOptions.stream().noneMatch(each -> each.matches("-Xmx.*|-XX:Max(RAM|HeapSize).*"))) {
+            String kibibytes = shell.call("memory_for_default_heap");
+            if (kibibytes.matches("\\d{1,15}")) {
+                double gigabytes = Long.parseLong(kibibytes) / (double) (1 << 20);
+                messages.say(
+                        name(),
+                        String.format(
+                                Locale.ROOT,
+                                "its worker's heap may take a quarter of %.1f GB; for more, add -J-XX:MaxRAMPercentage=70",
+                                gigabytes));
+            }
+        }
+    }
+
+    private static List<String> options(RemoteShell shell, List<String> ofRun) throws InterruptedException {
+        List<String> javaOptions = Stream.concat(Stream.of("-D" + WorkerMain.ON_HOST + "=true"), ofRun.stream())
+                .toList();
         String processors = shell.call("processors");
         return processors.matches("\\d+")
                 ? WorkerMain.forProcessors(Integer.parseInt(processors), javaOptions)
@@ -139,21 +176,23 @@ public final class SshHost implements Host {
         return jars.stream().map(jar -> folder + "/" + jar.name()).collect(Collectors.joining(":"));
     }
 
-    /// A file with the wrong size was cut off by a crash of the host.
-    private void sendMissing(RemoteShell shell, List<ShippedFile> files) throws IOException, InterruptedException {
+    /// Returns those that it has sent. A file with the wrong size was cut off by a crash of the host.
+    private List<ShippedFile> sendMissing(RemoteShell shell, List<ShippedFile> files)
+            throws IOException, InterruptedException {
         String present =
                 " " + shell.call("sizes", files.stream().map(ShippedFile::name).toList()) + " ";
         List<ShippedFile> missing = files.stream()
                 .filter(file -> !present.contains(" " + file.bytes() + " " + file.name() + " "))
                 .toList();
         if (missing.isEmpty()) {
-            return;
+            return missing;
         }
         messages.say(name(), "sending " + ShippedFile.describe(missing));
         for (ShippedFile each : missing) {
             shell.upload(each);
         }
         var _ = shell.call("end_receiving");
+        return missing;
     }
 
     /// Returns its home on the host.
@@ -170,7 +209,7 @@ public final class SshHost implements Host {
         }
         messages.say(name(), "has no Java " + version + ", and gets a copy of this machine's");
         ShippedFile java = shipment.java();
-        sendMissing(shell, List.of(java));
+        var _ = sendMissing(shell, List.of(java));
         return shell.call("unpack_java", java.name(), LinkedJava.name());
     }
 }

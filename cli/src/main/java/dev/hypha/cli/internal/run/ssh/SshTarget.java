@@ -30,13 +30,14 @@ public record SshTarget(String name, List<String> arguments) {
     private static final int NAME_LENGTH_MAX = 100;
 
     /// Hosts start in parallel and again in the background, so `ssh` cannot ask questions. A link that hangs ends after
-    /// about 20 seconds.
+    /// about 20 seconds. As a master, it would take the user's other logins with it when it ends.
     private static final List<String> OPTIONS = List.of(
             "-T",
             "-oBatchMode=yes",
             "-oConnectTimeout=10",
             "-oServerAliveInterval=5",
             "-oServerAliveCountMax=3",
+            "-oControlMaster=no",
             "-oRemoteCommand=none",
             "-oClearAllForwardings=yes");
 

@@ -25,8 +25,14 @@ import java.util.stream.Stream;
 /// @param address the one at which others reach its host
 /// @param grace how long it waits for a connection that has broken
 /// @param settings for the program's setups
+/// @param properties system properties that its command line lacks
 public record Assignment(
-        TlsCredentials credentials, Endpoint listen, String address, Duration grace, Map<String, String> settings) {
+        TlsCredentials credentials,
+        Endpoint listen,
+        String address,
+        Duration grace,
+        Map<String, String> settings,
+        Map<String, String> properties) {
     private static final String SOURCE = "the worker's input";
 
     /// One line. Both ends have the same jars, so it needs no version.
@@ -38,7 +44,10 @@ public record Assignment(
                 listen.toString(),
                 address,
                 grace.toString()));
-        settings.forEach((name, value) -> fields.addAll(List.of(name, value)));
+        for (Map<String, String> each : List.of(settings, properties)) {
+            fields.add(Integer.toString(each.size()));
+            each.forEach((name, value) -> fields.addAll(List.of(name, value)));
+        }
         return fields.stream().map(each -> URLEncoder.encode(each, UTF_8)).collect(Collectors.joining(" "));
     }
 
@@ -54,10 +63,14 @@ public record Assignment(
         Endpoint listen = Endpoint.parse(fields.next());
         String address = fields.next();
         Duration grace = Duration.parse(fields.next());
-        Map<String, String> settings = new HashMap<>();
-        while (fields.hasNext()) {
-            settings.put(fields.next(), fields.next());
+        return new Assignment(credentials, listen, address, grace, mapOf(fields), mapOf(fields));
+    }
+
+    private static Map<String, String> mapOf(Iterator<String> fields) {
+        Map<String, String> map = new HashMap<>();
+        for (int left = Integer.parseInt(fields.next()); left > 0; left--) {
+            map.put(fields.next(), fields.next());
         }
-        return new Assignment(credentials, listen, address, grace, settings);
+        return map;
     }
 }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.ThrowableData;
 import dev.hypha.cli.internal.classpath.ClassPathCheck;
+import dev.hypha.cli.internal.classpath.ClassPathEntry;
+import dev.hypha.cli.internal.classpath.CommonPoolThreads;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.core.TaskInfo;
@@ -15,7 +17,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +39,9 @@ public final class WorkerMain {
     public static final String READY = "hypha-run: ready at port ";
     public static final String FINISH = "finish";
     public static final Duration HEARTBEAT = Duration.ofSeconds(1);
+
+    /// The property that is true where the working folder is not the program's.
+    public static final String ON_HOST = "hypha.run.on-host";
 
     /// The exit code after silence.
     public static final int DESERTED = 75;
@@ -60,6 +67,7 @@ public final class WorkerMain {
     private final AtomicInteger missedHeartbeats = new AtomicInteger();
     private final CompletableFuture<String> assignment = new CompletableFuture<>();
     private final WorkerList workers = new WorkerList();
+    private final WrittenFiles files = new WrittenFiles(Path.of("").toAbsolutePath(), Instant.now());
     private volatile Optional<ClusterRuntime> node = Optional.empty();
     private volatile Duration grace = Duration.ZERO;
 
@@ -85,6 +93,7 @@ public final class WorkerMain {
                 "-Dio.netty.jfr.enabled=false", // registering those events delays the first connection
                 "-Dstdout.encoding=UTF-8",
                 "-Dstderr.encoding=UTF-8",
+                "-D" + ClassPathCheck.OF_RUN,
                 "-D" + ClassPathCheck.GIVEN + "=" + programJars));
         arguments.addAll(options);
         arguments.addAll(List.of("-cp", hyphaJars + separator + programJars, WorkerMain.class.getName()));
@@ -112,6 +121,8 @@ public final class WorkerMain {
     }
 
     public static void main(String[] arguments) {
+        CommonPoolThreads.register();
+        RunLog.start();
         new WorkerMain().run();
     }
 
@@ -137,13 +148,17 @@ public final class WorkerMain {
         new BackgroundLoop(Thread.ofPlatform().name("hypha-run-silence"), this::countSilence).start();
         try {
             ClassPathCheck.atStart(List.of("worker"));
-            RunLog.setUp();
+            Assignment given = Assignment.parse(assignment.join());
+            given.properties().forEach(System::setProperty);
+            RunLog.adopt(ClassPathEntry.of(System.getProperty(ClassPathCheck.GIVEN)).stream()
+                    .map(ClassPathEntry::path)
+                    .toList());
             RunLog.hideBreaks();
-            ClusterRuntime started = start(Assignment.parse(assignment.join()));
+            ClusterRuntime started = start(given);
             node = Optional.of(started);
             ErrorGuard.whenFatal((_, _) -> end(1));
             System.out.println(READY + ((Endpoint.Tcp) started.endpoint().orElseThrow()).port());
-        } catch (RuntimeException | Error e) {
+        } catch (IOException | RuntimeException | Error e) {
             System.err.println(
                     String.valueOf(e.getMessage()).startsWith("HYP-")
                             ? e.getMessage()
@@ -207,6 +222,9 @@ public final class WorkerMain {
                     .name("hypha-run-end")
                     .start(() -> {
                         node.ifPresent(ClusterRuntime::kill);
+                        if (Boolean.getBoolean(ON_HOST)) {
+                            files.warning().ifPresent(System.err::println);
+                        }
                         System.exit(exitCode);
                     })
                     .join(CLOSING_MAX);

@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.run.workers;
 
 import dev.hypha.cli.internal.run.keeper.Note;
+import dev.hypha.core.internal.children.ProcessSessions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -20,6 +21,16 @@ public record Carrier(Process process, Process feeder) {
     public static Carrier start(ProcessBuilder command) throws IOException {
         Process process = command.redirectErrorStream(true).start();
         return new Carrier(process, process);
+    }
+
+    /// Starts a command that Ctrl-C does not reach, so that no call fails while the program can still see that.
+    static Carrier startApart(ProcessBuilder command) throws IOException {
+        List<String> prefix = ProcessSessions.commandPrefix();
+        if (prefix.isEmpty() && Files.isExecutable(Path.of(SHELL))) {
+            prefix = List.of(SHELL, "-c", "trap '' HUP INT; exec \"$@\"", "sh");
+        }
+        command.command().addAll(0, prefix);
+        return start(command);
     }
 
     /// Starts a command whose input ends with [Note#FAREWELL], even if this JVM is killed. Otherwise a host cannot

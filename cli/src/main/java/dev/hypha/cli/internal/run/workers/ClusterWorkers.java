@@ -1,11 +1,13 @@
 package dev.hypha.cli.internal.run.workers;
 
 import dev.hypha.NodeId;
+import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.program.RunCache;
+import dev.hypha.cli.internal.run.program.WorkerJars;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.WorkerOutput;
-import dev.hypha.cli.internal.run.worker.RunLog;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
@@ -13,14 +15,21 @@ import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.internal.Durations;
+import dev.hypha.spi.internal.JvmDefaults;
 import dev.hypha.transport.TransportException;
 import dev.hypha.units.UnitsCatalogue;
 import dev.hypha.units.internal.TemporaryUnit;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /// The workers of a cluster that runs already. They get the program as a [TemporaryUnit], from a client of its own,
@@ -28,20 +37,30 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
     private final ClusterConfig config;
     private final KeyPair deployKey;
+    private final RunCache cache;
     private final Messages messages;
+    private final String ownDefaults = JvmDefaults.text();
+    private final Set<String> reportedDefaults = ConcurrentHashMap.newKeySet();
     private final Map<String, WorkerOutput> outputs = new ConcurrentSkipListMap<>();
     private volatile Optional<ClusterRuntime> owner = Optional.empty();
     private volatile Optional<TemporaryUnit> unit = Optional.empty();
 
-    public ClusterWorkers(ClusterConfig config, KeyPair deployKey, Messages messages) {
+    public ClusterWorkers(ClusterConfig config, KeyPair deployKey, RunCache cache, Messages messages) {
+        this.cache = cache;
         this.config = config;
         this.deployKey = deployKey;
         this.messages = messages;
     }
 
     @Override
-    public void start(Program program, RuntimeListener listener) throws InterruptedException {
-        RunLog.setUp();
+    public void start(RunDescription run, List<RuntimeListener> listeners) throws IOException, InterruptedException {
+        Set<String> properties = run.forOtherMachines().options().properties().keySet();
+        if (!properties.isEmpty()) {
+            messages.say("HYP-LAUNCH-006 the nodes of a cluster do not get these properties: "
+                    + String.join(", ", properties) + "; if functions need them, pass their values as arguments");
+        }
+        List<Path> jars = new ArrayList<>(run.program().jars());
+        jars.addAll(WorkerJars.forUnit(run.program(), cache));
         try {
             owner = Optional.of(onlyConnecting()
                     .reconnectGrace(grace())
@@ -50,7 +69,7 @@ public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
         } catch (IllegalArgumentException | IllegalStateException | TransportException e) {
             throw LaunchException.ofAllWorkers("the cluster cannot be used: " + e.getMessage());
         }
-        unit = owner.map(client -> new TemporaryUnit(client, program.jars(), deployKey, this));
+        unit = owner.map(client -> new TemporaryUnit(client, jars, deployKey, this));
         if (!unit.orElseThrow().start()) {
             throw LaunchException.ofAllWorkers(
                     "no worker has taken the code, so the program does not run; the lines above say why");
@@ -60,13 +79,13 @@ public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
     }
 
     @Override
-    public ClusterRuntime connect(Program program, RuntimeListener listener) {
+    public ClusterRuntime connect(Program program, List<RuntimeListener> listeners) {
         boolean isOfWorker = config.network().listen().isPresent();
         ClusterRuntimeBuilder builder = isOfWorker
                 ? onlyConnecting()
                 : ClusterRuntime.builder().config(config).replica();
-        ClusterRuntime client =
-                builder.reconnectGrace(grace()).listener(listener).start();
+        listeners.forEach(builder::listener);
+        ClusterRuntime client = builder.reconnectGrace(grace()).start();
         NodeBridge.of(client)
                 .units()
                 .route(program.classes(), unit.orElseThrow().version());
@@ -97,7 +116,13 @@ public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
     }
 
     @Override
-    public void loaded(NodeId worker) {
+    public void loaded(NodeId worker, String defaults) {
+        if (!defaults.isEmpty() && !defaults.equals(ownDefaults) && reportedDefaults.add(defaults)) {
+            messages.say(
+                    worker.name(),
+                    "HYP-LAUNCH-006 its zone and locale are " + defaults + ", but the program's are " + ownDefaults
+                            + "; name both in functions that read or write dates and numbers");
+        }
         outputs.putIfAbsent(worker.name(), new WorkerOutput(worker.name(), messages));
     }
 
@@ -116,5 +141,16 @@ public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
         unit.ifPresent(TemporaryUnit::close);
         owner.ifPresent(client -> client.drain(Duration.ZERO));
         outputs.values().forEach(WorkerOutput::end);
+    }
+
+    /// Without a farewell, nodes would wait for the whole grace. They end the unit some seconds after it.
+    @Override
+    public void abandon() {
+        owner.ifPresent(client -> client.drain(Duration.ZERO));
+    }
+
+    @Override
+    public boolean areOnThisMachine() {
+        return false;
     }
 }

@@ -1,6 +1,6 @@
 package dev.hypha.cli.internal.run.workers;
 
-import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +18,7 @@ public interface Host {
     ///
     /// @param grace how long the worker outlives a broken carrier
     /// @throws dev.hypha.cli.internal.run.report.LaunchException with the cause and the remedy
-    Started start(Program program, Duration grace) throws IOException, InterruptedException;
+    Started start(RunDescription run, Duration grace) throws IOException, InterruptedException;
 
     /// A worker that waits for its assignment.
     ///

@@ -1,7 +1,7 @@
 package dev.hypha.cli.internal.run.workers;
 
 import dev.hypha.cli.internal.classpath.ClassPathEntry;
-import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.transport.Endpoint;
 import java.io.File;
@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 /// A worker on this machine.
 ///
 /// @param workers how many divide its processors, and half of its memory
-public record LocalHost(String name, int workers, List<String> javaOptions) implements Host {
+public record LocalHost(String name, int workers) implements Host {
     private static final String LOOPBACK = "127.0.0.1";
 
     @Override
-    public Host.Started start(Program program, Duration grace) throws IOException {
+    public Host.Started start(RunDescription run, Duration grace) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(WorkerMain.javaArguments(
-                options(),
-                System.getProperty("java.class.path"),
+                options(run.workerArguments()),
+                ClassPathEntry.pathOfThisJvm(),
                 File.pathSeparator,
-                ClassPathEntry.join(program.jars())));
+                ClassPathEntry.join(run.program().jars())));
         ProcessBuilder builder = new ProcessBuilder(command);
-        // Those are for the program. The port of a debugger, for one, can be opened only once.
+        // The description has those that matter. The port of a debugger, for one, can be opened only once.
         builder.environment().remove("JDK_JAVA_OPTIONS");
-        return new Host.Started(Carrier.start(builder), new Endpoint.Tcp(LOOPBACK, 0), LOOPBACK, Optional.empty());
+        return new Host.Started(Carrier.startApart(builder), new Endpoint.Tcp(LOOPBACK, 0), LOOPBACK, Optional.empty());
     }
 
-    private List<String> options() {
+    private List<String> options(List<String> javaOptions) {
         List<String> options = new ArrayList<>();
         int processors = Math.ceilDiv(Runtime.getRuntime().availableProcessors(), workers);
         options.add("-XX:ActiveProcessorCount=" + processors);

@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.run.workers;
 
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
@@ -9,11 +10,11 @@ import dev.hypha.cli.internal.run.worker.Assignment;
 import dev.hypha.cli.internal.run.worker.RunLog;
 import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.RuntimeListener;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,7 +27,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     private static final Duration CONNECTING_PAUSE = Duration.ofMillis(5);
 
     private final List<Host> hosts;
-    private final Map<String, String> settings;
+
     private final Duration grace;
     private final Messages messages;
     private final RunAuthority authority;
@@ -37,28 +38,35 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     /// The program's first client, which starts while the workers do.
     private final AtomicReference<@Nullable ClusterRuntime> prepared = new AtomicReference<>();
 
-    public StartedWorkers(List<Host> hosts, Map<String, String> settings, Duration grace, Messages messages) {
+    public StartedWorkers(List<Host> hosts, Duration grace, Messages messages) {
         this.hosts = hosts;
-        this.settings = settings;
+
         this.grace = grace;
         this.messages = messages;
+        RunLog.start();
         hosts.forEach(Host::connect);
-        RunLog.setUp(); // before any other thread logs
+
         this.authority = new RunAuthority();
     }
 
     @Override
-    public void launch(Program program) {
+    public void launch(RunDescription run) {
+        if (!areOnThisMachine() && !run.propertiesOfThisMachine().isEmpty()) {
+            messages.say("HYP-LAUNCH-006 hosts do not get these properties, which describe this machine: "
+                    + String.join(", ", run.propertiesOfThisMachine())
+                    + "; give their values for the hosts with -J-DNAME=VALUE");
+        }
+        RunDescription sent = areOnThisMachine() ? run : run.forOtherMachines();
         for (Host host : hosts) {
-            supervisors.add(new Supervisor(host, program, this, list, messages));
+            supervisors.add(new Supervisor(host, sent, this, list, messages));
         }
         supervisors.forEach(Supervisor::start);
     }
 
     @Override
-    public void start(Program program, RuntimeListener listener) throws InterruptedException {
+    public void start(RunDescription run, List<RuntimeListener> listeners) throws InterruptedException {
 
-        ClusterRuntime client = newClient(listener);
+        ClusterRuntime client = newClient(listeners);
         prepared.set(client);
         for (Supervisor each : supervisors) {
             each.awaitFirstAttempt();
@@ -76,6 +84,11 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
                 + (connected.size() < hosts.size()
                         ? " (" + connected.size() + " of " + hosts.size() + " workers)"
                         : ""));
+    }
+
+    @Override
+    public boolean areOnThisMachine() {
+        return hosts.stream().allMatch(LocalHost.class::isInstance);
     }
 
     @Override
@@ -99,16 +112,21 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     }
 
     @Override
-    public Assignment assign(Host host, Host.Started started) {
+    public Assignment assign(Host host, Host.Started started, RunDescription run) {
         return new Assignment(
-                authority.issue(SpiffeId.Role.NODE, host.name()), started.listen(), started.address(), grace, settings);
+                authority.issue(SpiffeId.Role.NODE, host.name()),
+                started.listen(),
+                started.address(),
+                grace,
+                run.workers().settings(),
+                run.privateProperties());
     }
 
     @Override
-    public ClusterRuntime connect(Program program, RuntimeListener listener) {
+    public ClusterRuntime connect(Program program, List<RuntimeListener> listeners) {
         @Nullable ClusterRuntime client = prepared.getAndSet(null);
         if (client == null) {
-            client = newClient(listener);
+            client = newClient(listeners);
             try {
                 var _ = awaitConnections(client);
             } catch (InterruptedException e) {
@@ -118,13 +136,13 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
         return client;
     }
 
-    private ClusterRuntime newClient(RuntimeListener listener) {
-        ClusterRuntime client = list.newMember(authority.issue(SpiffeId.Role.CLIENT, "program"))
+    private ClusterRuntime newClient(List<RuntimeListener> listeners) {
+        ClusterRuntimeBuilder builder = list.newMember(authority.issue(SpiffeId.Role.CLIENT, "program"))
                 .replica()
                 .reconnectGrace(grace)
-                .listener(listener)
-                .connectInBackground()
-                .start();
+                .connectInBackground();
+        listeners.forEach(builder::listener);
+        ClusterRuntime client = builder.start();
         clients.add(client);
         var _ = client.left().thenRun(() -> clients.remove(client));
         return client;

@@ -1,6 +1,6 @@
 package dev.hypha.cli.internal.run.workers;
 
-import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.WorkerOutput;
@@ -16,21 +16,21 @@ import java.util.concurrent.CountDownLatch;
 
 /// Keeps one worker running on a host: it starts the worker, waits for its end, and starts the next.
 final class Supervisor {
-    /// Ctrl-C reaches the workers before this JVM begins to end, and is no loss to report.
+    /// A signal may reach the workers before this JVM begins to end, and is no loss to report.
     private static final Duration BEFORE_REPORT = Duration.ofMillis(300);
 
     /// The run that the worker belongs to.
     interface Owner {
         Duration grace();
 
-        Assignment assign(Host host, Host.Started started);
+        Assignment assign(Host host, Host.Started started, RunDescription run);
 
         /// Called after the end of a worker, and before its successor starts.
         void lost(Host host) throws InterruptedException;
     }
 
     private final Host host;
-    private final Program program;
+    private final RunDescription run;
     private final Owner owner;
     private final WorkerList list;
     private final Messages messages;
@@ -46,9 +46,9 @@ final class Supervisor {
     private boolean hasRun;
     private String lastProblem = "";
 
-    Supervisor(Host host, Program program, Owner owner, WorkerList list, Messages messages) {
+    Supervisor(Host host, RunDescription run, Owner owner, WorkerList list, Messages messages) {
         this.host = host;
-        this.program = program;
+        this.run = run;
         this.owner = owner;
         this.list = list;
         this.messages = messages;
@@ -91,7 +91,7 @@ final class Supervisor {
     private WorkerProcess startWorker() throws InterruptedException {
         Host.Started started;
         try {
-            started = host.start(program, owner.grace());
+            started = host.start(run, owner.grace());
         } catch (IOException e) {
             throw LaunchException.ofWorker("the worker cannot be started from this machine: " + e.getMessage());
         }
@@ -99,7 +99,7 @@ final class Supervisor {
                 ? new KeptWorker(started.carrier(), started.wayBack().get(), output, list)
                 : new PipedWorker(started.carrier(), output, list);
         worker = Optional.of(process);
-        list.put(name(), process.start(owner.assign(host, started)).toString());
+        list.put(name(), process.start(owner.assign(host, started, run)).toString());
         if (firstAttempt.getCount() == 0) {
             messages.say(name(), hasRun ? "the worker is back" : "the worker has joined");
         }

@@ -1,9 +1,12 @@
 package dev.hypha.cli.internal.run.workers;
 
+import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.spi.RuntimeListener;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /// Where the functions of a run execute.
 public interface Workers {
@@ -13,19 +16,26 @@ public interface Workers {
     Duration DEFAULT_GRACE = Duration.ofMinutes(5);
 
     /// Begins what takes long on other machines, and returns at once.
-    default void launch(Program program) {}
+    default void launch(RunDescription run) {}
 
     /// Returns when each worker has the program's code, or has failed. It reports each failure.
     ///
-    /// @param listener the one of [#connect], for a client that is started in advance
+    /// @param listeners those of [#connect], for a client that is started in advance
     /// @throws dev.hypha.cli.internal.run.report.LaunchException if all have failed
-    void start(Program program, RuntimeListener listener) throws InterruptedException;
+    void start(RunDescription run, List<RuntimeListener> listeners) throws IOException, InterruptedException;
 
     /// Returns a new client whose calls go to these workers.
-    ClusterRuntime connect(Program program, RuntimeListener listener);
+    ClusterRuntime connect(Program program, List<RuntimeListener> listeners);
 
     /// Shows the last output, and leaves nothing of the run on the workers. May be called during [#start].
     ///
     /// @param hasReturned whether the program has ended normally, so that its detached calls may finish
     void end(boolean hasReturned);
+
+    /// Called instead of [#end] while threads of the program still run, just before the JVM halts. It must give no call
+    /// an outcome. Workers notice by themselves that the JVM is gone.
+    default void abandon() {}
+
+    /// Whether they have all variables, files and proxies of the program.
+    boolean areOnThisMachine();
 }

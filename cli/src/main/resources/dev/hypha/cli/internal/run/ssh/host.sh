@@ -11,6 +11,14 @@
     system() { answer "$(uname -sm)"; }
     processors() { answer "$(nproc 2>/dev/null)"; }
 
+    # The host's memory in KiB, or nothing if its options for Java choose a heap.
+    memory_for_default_heap() {
+        case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+            *-Xmx* | *MaxRAM* | *MaxHeapSize*) answer ;;
+            *) answer "$(sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo 2>/dev/null)" ;;
+        esac
+    }
+
     own_address() {
         set -- ${SSH_CONNECTION:-}
         [ $# -eq 4 ] || fail 'SSH_CONNECTION is not set, so its address is unknown; keep that variable in login scripts'
@@ -20,8 +28,8 @@
     # The names of all that Hypha puts there begin with 32 hexadecimal digits. What no run has used for a month goes.
     open_cache() {
         cache="${XDG_CACHE_HOME:-$HOME/.cache}/hypha/run/received"
+        (umask 077 && mkdir -p "$cache") 2>/dev/null && [ -w "$cache" ] || use_temporary_cache
         case $cache in *:*) fail "Java cannot read $cache because of the colon; set XDG_CACHE_HOME on the host" ;; esac
-        (umask 077 && mkdir -p "$cache") || cannot_write
         digits='[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]'
         find "$cache" -maxdepth 1 -name "$digits$digits$digits$digits-*" -atime +30 -exec rm -rf {} +
         draft='' receiver='' received=''
@@ -30,6 +38,14 @@
         trap 'kill $watcher $receiver 2>/dev/null; rm -rf "$draft"' EXIT
         trap 'exit 1' HUP PIPE TERM
         answer "$cache"
+    }
+
+    # For a home that is missing or read-only. Another user could have made the folder, to have their code run.
+    use_temporary_cache() {
+        cache="${TMPDIR:-/tmp}/hypha-run-$(id -u)"
+        mkdir -m 700 "$cache" 2>/dev/null
+        [ -n "$(find "$cache" -prune -type d -user "$(id -u)" ! -perm -020 ! -perm -002 2>/dev/null)" ] ||
+            fail "its home cannot be written, and $cache is no private folder; set XDG_CACHE_HOME on the host"
     }
 
     # On a link that hangs, sshd may keep this shell for hours. So it ends after two minutes without a new byte.
@@ -127,12 +143,27 @@
         rm -rf "$draft" "$cache/$name".list.*
     }
 
+    # enter FOLDER: makes it the worker's.
+    enter() {
+        case $1 in \~ | \~/*) set -- "$HOME${1#?}" ;; esac
+        mkdir -p -- "$1" && CDPATH='' cd -- "$1" || fail "choose a --workdir that can be created, instead of $1"
+        answer
+    }
+
+    # set_variable NAME VALUE: for the worker alone. Until its start, a prefix keeps PATH and the like from this shell.
+    variables=''
+    set_variable() {
+        export "FOR_HYPHA_WORKER_$1=$2"
+        variables="$variables export $1=\"\$FOR_HYPHA_WORKER_$1\"; unset FOR_HYPHA_WORKER_$1;"
+        answer
+    }
+
     # start_helper JAVA ARGUMENT...: a keeper or a relay. The host's options for Java are meant for the worker alone.
     start_helper() {
-        java=$1
+        java=$1 variables='' # the keeper removes the prefix
         shift
         for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
-            eval "[ -z \"\${$name:-}\" ] || export FOR_HYPHA_WORKER_$name=\"\$$name\""
+            eval "[ -z \"\${$name:-}\" ] || export FOR_HYPHA_WORKER_$name=\"\${FOR_HYPHA_WORKER_$name-\$$name}\""
             unset $name
         done
         start_java "$@"
@@ -145,7 +176,9 @@
         kill $watcher
         wait $watcher 2>/dev/null
         answer
-        exec "$java/bin/java" "$@" 3<&-
+        set -- "$java/bin/java" "$@"
+        eval "$variables"
+        exec "$@" 3<&-
     }
 
     answer

@@ -2,6 +2,7 @@ package dev.hypha.processes.internal.node;
 
 import dev.hypha.core.internal.children.ProcessSessions;
 import dev.hypha.spi.ProcessClass;
+import dev.hypha.spi.internal.JvmDefaults;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
@@ -9,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TimeZone;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,7 +41,7 @@ final class ChildCommand {
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Xmx" + heapBytes,
                 "-XX:-ShrinkHeapInSteps", // see Wear
-                "-Duser.timezone=" + TimeZone.getDefault().getID(),
+                JvmDefaults.zoneOption(),
                 "-XX:+CrashOnOutOfMemoryError", // unlike an exit, this reports the cause and the stack
                 "-XX:-CreateCoredumpOnCrash",
                 "-XX:-UsePerfData",
@@ -51,10 +49,7 @@ final class ChildCommand {
                 "-Dstderr.encoding=" + System.err.charset(),
                 "-Dslf4j.provider=dev.hypha.processes.internal.child.ChildLogging",
                 "-Dslf4j.internal.verbosity=WARN"));
-        addLocale(Locale.getDefault(), "");
-        if (!Locale.getDefault(Locale.Category.FORMAT).equals(Locale.getDefault())) {
-            addLocale(Locale.getDefault(Locale.Category.FORMAT), ".format");
-        }
+        options.addAll(JvmDefaults.localeOptions());
         if (owner.javaOptions().stream().noneMatch(each -> each.matches("-XX:\\+Use\\w+GC"))) { // two are an error
             long youngMegabytes = Math.min((heapBytes >> 20) / 8, 64);
             options.addAll(
@@ -72,19 +67,6 @@ final class ChildCommand {
                 options.add("--add-exports=" + module.getName() + "/" + each + "=ALL-UNNAMED");
             }
         }
-    }
-
-    private void addLocale(Locale locale, String category) {
-        Map.of(
-                        "language",
-                        locale.getLanguage(),
-                        "script",
-                        locale.getScript(),
-                        "country",
-                        locale.getCountry(),
-                        "variant",
-                        locale.getVariant())
-                .forEach((part, value) -> options.add("-Duser." + part + category + "=" + value));
     }
 
     /// Starts a child in the working folder of the node, with an empty standard input.
