@@ -10,6 +10,7 @@ import dev.hypha.Placement;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.core.NodeOptions;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.testkit.cluster.ClusterSetup;
 import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
 import java.io.IOException;
@@ -24,6 +25,10 @@ import java.util.stream.Stream;
 record Nodes(TestCluster cluster, Path folder) implements AutoCloseable {
     /// @param keys further keys of the section, each after a comma
     static Nodes start(int workers, Path folder, String keys) {
+        return start(workers, folder, keys, new ClusterSetup.None());
+    }
+
+    static Nodes start(int workers, Path folder, String keys, ClusterSetup more) {
         return new Nodes(
                 TestCluster.start(workers, ClusterTransport.TCP, 1, (name, node) -> {
                     try {
@@ -34,6 +39,7 @@ record Nodes(TestCluster cluster, Path folder) implements AutoCloseable {
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
+                    more.configure(name, node);
                 }),
                 folder);
     }

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.JoinScope;
+import dev.hypha.NodeId;
 import dev.hypha.Shared;
 import dev.hypha.SharedValueException;
 import dev.hypha.blobs.Shop.Prices;
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.membership.MembershipOptions;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
@@ -156,7 +158,9 @@ class SharingTest {
 
     @Test
     void aValueOutlivesItsOwnerByTheGraceOrAsLongAsItIsKept() throws Exception {
-        try (Nodes nodes = Nodes.start(3, folder, ", grace: 3s")) {
+        // An owner that is held up for the grace, or taken for dead, rightly loses its open values.
+        try (Nodes nodes =
+                Nodes.start(3, folder, ", grace: 20s", (_, node) -> node.membership(MembershipOptions.DEFAULT))) {
             Sharing owner = Sharing.of(nodes.cluster().runtime("node-3"));
             Share<Prices> open = nodes.sharing().put(Prices.of(2));
             Share<Prices> lost = owner.put(Prices.of(3));
@@ -164,8 +168,14 @@ class SharingTest {
             kept.keepFor(Duration.ofHours(1));
             kept.close();
             nodes.cluster().kill("node-3");
-            Await.until(() -> nodes.sharing().list().copies().stream()
-                    .noneMatch(copy -> lost.toString().contains(copy.value())));
+            for (String worker : List.of("node-1", "node-2")) {
+                Sharing there = Sharing.of(nodes.cluster().runtime(worker));
+                Await.value(
+                        there::list,
+                        all -> !all.missing().containsKey(new NodeId(worker))
+                                && all.copies().stream()
+                                        .noneMatch(copy -> lost.toString().contains(copy.value())));
+            }
             nodes.assertFails("node-1", ShopCalls.price(lost.ref(), 1), "its time is over");
             assertEquals(1, nodes.run("node-1", ShopCalls.price(open.ref(), 1)));
             assertEquals(3, nodes.run("node-2", ShopCalls.price(kept.ref(), 3)));

@@ -99,11 +99,14 @@ record Nodes(TestCluster cluster, Path folder) implements AutoCloseable {
                 () -> ProcessHandle.of(pid).flatMap(it -> it.info().command()).isEmpty());
     }
 
-    /// That of the first worker.
-    ProcessReport report() throws InterruptedException {
-        return ProcessReports.ask(client(), _ -> true)
+    /// That of the first worker, which may be too busy to answer the first question in time.
+    ProcessReport report() {
+        NodeId first = new NodeId(cluster.workers().getFirst());
+        return Await.value(
+                        () -> ProcessReports.ask(client(), _ -> true),
+                        all -> all.answered().containsKey(first))
                 .answered()
-                .get(new NodeId(cluster.workers().getFirst()));
+                .get(first);
     }
 
     /// That of the first worker.

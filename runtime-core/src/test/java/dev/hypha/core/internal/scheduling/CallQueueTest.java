@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CallQueueTest extends IgnoredEffects<Integer> {
     private static final int SLOTS = 4;
     private static final Map<String, Long> TOTALS = Map.of(
-            "db", 4L, "gpu", 1L, "bytes", 1_000_000L, NeedResources.PROCESS_MEMORY, 1L, NeedResources.PROCESSORS, 2L);
+            "db", 4L, "gpu", 1L, "bytes", 1_000_000L, NeedResources.PROCESS_MEMORY, 2L, NeedResources.PROCESSORS, 2L);
 
     private final Map<Object, FunctionProfile> functions = new HashMap<>();
     private final List<Caller> callers = List.of(
@@ -235,7 +235,7 @@ class CallQueueTest extends IgnoredEffects<Integer> {
     @CsvSource({"10, 501", "1000, 40", "30000, 3"})
     void aClassKeepsTheMemoryOfItsChildProcessForATurn(long millisEach, int callsOfTurn) {
         for (int i = 0; i < 2_000; i++) {
-            arrive(1, 0, new Needs(true, Map.of(NeedResources.PROCESS_MEMORY, 1L), false, i % 2));
+            arrive(1, 0, new Needs(true, Map.of(NeedResources.PROCESS_MEMORY, 2L), false, i % 2));
         }
         int calls = 0;
         for (; running.getFirst() % 2 == 0; calls++) {
@@ -243,5 +243,36 @@ class CallQueueTest extends IgnoredEffects<Integer> {
             end(running.getFirst());
         }
         assertEquals(callsOfTurn, calls);
+    }
+
+    /// Two of them fit, each with one call at a time. The class of a call is its number modulo 3.
+    private void threeClassesArrive() {
+        for (int i = 0; i < 60; i++) {
+            var resources = Map.of(NeedResources.PROCESS_MEMORY, 1L, NeedResources.limitOf("f" + (i % 3)), 1L);
+            arrive(1, 0, new Needs(true, resources, false, i % 3));
+        }
+        assertEquals(List.of(0, 1), running);
+    }
+
+    @Test
+    void turnsLastIfCallsFreeTheirMemoryInAnotherOrderThanTheyEnd() {
+        threeClassesArrive();
+        queue.functionEnded(tickets.get(0), now);
+        queue.functionEnded(tickets.get(1), now);
+        end(1);
+        end(0);
+        assertEquals(List.of(4, 3), running);
+    }
+
+    @Test
+    void aClassThatHasLostItsChildHasLostItsTurn() {
+        threeClassesArrive();
+        notReady.add(3);
+        end(0);
+        notReady.clear();
+        assertEquals(List.of(1, 2), running);
+        end(1);
+        end(2);
+        assertEquals(List.of(4, 5), running);
     }
 }

@@ -22,10 +22,16 @@ import dev.hypha.RetryPolicy;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.membership.MembershipOptions;
 import dev.hypha.testkit.Probe;
+import dev.hypha.transport.Endpoint;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// What each fault means to calls.
@@ -147,7 +153,39 @@ class FaultsTest {
         assertTrue(millis >= 300, "there and back in " + millis + " ms"); // a lower bound holds on any machine
     }
 
-    @ClusterTest(nodes = 2, seed = 7)
+    /// A few losses in a row last as long as the silence after which the nodes of tests give each other up.
+    static final class OutlastsSilence implements ClusterSetup {
+        @Override
+        public void configure(String name, ClusterRuntimeBuilder node) {
+            new Patient().configure(name, node);
+            node.reconnectGrace(Duration.ofMinutes(2));
+        }
+    }
+
+    /// Without nodes, whose grace would hide a break, and whose probes change which segments are lost.
+    @Test
+    void lostSegmentsBreakNoSocket() throws Exception {
+        FaultPlan plan = new FaultPlan();
+        LinkDirection direction = new LinkDirection("client", "node-1");
+        plan.drop(direction, 0.2);
+        InetAddress host = InetAddress.ofLiteral("127.0.0.1");
+        try (ServerSocket server = new ServerSocket(0, 1, host);
+                Proxy proxy = new Proxy(
+                        plan,
+                        7,
+                        direction,
+                        () -> Optional.of(new Endpoint.Tcp("127.0.0.1", server.getLocalPort())),
+                        new Endpoint.Tcp("127.0.0.1", 0));
+                Socket sender = new Socket(host, ((Endpoint.Tcp) proxy.endpoint()).port());
+                Socket receiver = server.accept()) {
+            for (int i = 0; i < 20; i++) {
+                sender.getOutputStream().write(i);
+                assertEquals(i, receiver.getInputStream().read());
+            }
+        }
+    }
+
+    @ClusterTest(nodes = 2, seed = 7, setup = OutlastsSilence.class)
     void lostSegmentsComeAgain(DistributedRuntime client, Faults faults) throws InterruptedException {
         faults.drop("client", "node-1", 0.2);
         faults.drop("node-1", "client", 0.2);
