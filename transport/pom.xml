@@ -73,4 +73,28 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The check for leaks, for the tests of runtime-cluster. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <!-- Empty with -Dmaven.test.skip, but there: others name it, and Maven would not find it. -->
+            <configuration>
+              <skip>false</skip>
+              <includes>
+                <include>**/LeakCheck.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

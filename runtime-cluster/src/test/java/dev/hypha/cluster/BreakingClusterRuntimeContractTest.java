@@ -12,6 +12,7 @@ import dev.hypha.transport.Connection;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.Hello;
+import dev.hypha.transport.LeakCheck;
 import dev.hypha.transport.Transport;
 import dev.hypha.transport.TransportOptions;
 import dev.hypha.transport.Transports;
@@ -19,9 +20,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// With a grace, a cluster has the same behaviour while its sockets break every few kilobytes.
 @Tag("large")
+@ExtendWith(LeakCheck.class)
+@Isolated("the leak detector belongs to the whole JVM")
 final class BreakingClusterRuntimeContractTest extends RuntimeContract {
     /// The suites wait for 30 s until workers give a killed caller up.
     private static final Duration GRACE = Duration.ofSeconds(15);
