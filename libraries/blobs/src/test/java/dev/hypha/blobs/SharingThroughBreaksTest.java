@@ -32,4 +32,20 @@ class SharingThroughBreaksTest {
             }
         }
     }
+
+    @Test
+    void aValueIsFetchedAfterABreakThatOutlastsItsSearch() throws Exception {
+        try (TestCluster cluster = TestCluster.start(
+                        1, ClusterTransport.TCP, 1, (_, node) -> node.reconnectGrace(Duration.ofHours(1)));
+                Share<String> share = Sharing.of(cluster.runtime("node-1")).put("prices")) {
+            Sharing reader = Sharing.of(cluster.client());
+            cluster.faults().isolate("node-1");
+            cluster.faults().reset("client", "node-1");
+            FutureTask<String> get = new FutureTask<>(() -> reader.get(share.ref()));
+            Thread.startVirtualThread(get);
+            assertThrows(TimeoutException.class, () -> get.get(Workers.QUESTION.toSeconds() + 1, TimeUnit.SECONDS));
+            cluster.faults().heal();
+            assertEquals("prices", get.get());
+        }
+    }
 }
