@@ -40,6 +40,11 @@ interface Link {
     /// Whether the link still transfers bytes.
     boolean isOpen();
 
+    /// Whether [#write] accepts bytes although the link is not open. Called on the reading thread.
+    default boolean keepsForNextSocket() {
+        return false;
+    }
+
     /// Whether only control frames may be written, until the peer has acknowledged earlier bytes.
     default boolean isFull() {
         return false;

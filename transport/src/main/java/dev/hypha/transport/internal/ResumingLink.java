@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +56,10 @@ final class ResumingLink implements Link {
     private long handshakeBytes;
     private long resumedNanos;
 
-    /// Whether the first socket is still in use; only that takes direct writes. This link's lock orders these with
-    /// acknowledgements, and with the socket's end.
+    /// Orders direct writes with acknowledgements, and with the end of the first socket.
+    private final Lock directWrite = new ReentrantLock();
+
+    /// Whether the first socket is still in use; only that takes direct writes.
     private volatile boolean isAtHome = true;
 
     private volatile boolean flows = true;
@@ -81,11 +85,16 @@ final class ResumingLink implements Link {
         kept = new KeptBytes(handshakeBytes);
     }
 
-    synchronized void acknowledged(long count) {
+    void acknowledged(long count) {
         KeptBytes bytes = kept;
         if (bytes != null) {
-            bytes.acknowledge(count);
-            full = bytes.size() >= keptMax; // the end of this read lets the writer look
+            directWrite.lock();
+            try {
+                bytes.acknowledge(count);
+                full = bytes.size() >= keptMax; // the end of this read lets the writer look
+            } finally {
+                directWrite.unlock();
+            }
         }
     }
 
@@ -136,9 +145,14 @@ final class ResumingLink implements Link {
         }
     }
 
-    private synchronized void leaveHome() {
-        isAtHome = false;
-        home.release(); // its second descriptor would keep a closed socket open
+    private void leaveHome() {
+        directWrite.lock();
+        try {
+            isAtHome = false;
+            home.release(); // its second descriptor would keep a closed socket open
+        } finally {
+            directWrite.unlock();
+        }
     }
 
     private void detach() {
@@ -340,6 +354,11 @@ final class ResumingLink implements Link {
     }
 
     @Override
+    public boolean keepsForNextSocket() {
+        return socket == null && !closed;
+    }
+
+    @Override
     public boolean isFull() {
         return full;
     }
@@ -360,19 +379,24 @@ final class ResumingLink implements Link {
     }
 
     @Override
-    public synchronized int writeNow(ByteBuffer bytes, int from, int to) {
-        int taken;
+    public int writeNow(ByteBuffer bytes, int from, int to) {
+        // A virtual thread that waits may lose its carrier to a function, and would keep the right to write so long.
+        if (!directWrite.tryLock()) {
+            return 0;
+        }
         try {
-            taken = isAtHome ? home.writeNow(bytes, from, to) : 0;
+            int taken = isAtHome ? home.writeNow(bytes, from, to) : 0;
+            KeptBytes keeping = kept;
+            if (keeping != null && taken > 0) {
+                keeping.addCopy(bytes, from, taken, System.nanoTime());
+                full = keeping.size() >= keptMax;
+            }
+            return taken;
         } catch (IOException e) {
             return 0; // the event loop takes over, and finds the break
+        } finally {
+            directWrite.unlock();
         }
-        KeptBytes keeping = kept;
-        if (keeping != null && taken > 0) {
-            keeping.addCopy(bytes, from, taken, System.nanoTime());
-            full = keeping.size() >= keptMax;
-        }
-        return taken;
     }
 
     @Override

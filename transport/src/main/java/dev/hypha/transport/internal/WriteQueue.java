@@ -269,6 +269,10 @@ final class WriteQueue {
             }
             if (!link.isOpen()) {
                 wasCutOff = true;
+                if (link.keepsForNextSocket()) { // only there does the break count towards an encoded deadline
+                    writer.seal();
+                    passSealed();
+                }
                 return true;
             } else if (wasCutOff) {
                 wasCutOff = false;
@@ -281,11 +285,8 @@ final class WriteQueue {
                 outbox.sent();
                 return true;
             }
-            traffic.sent(writer.pending());
             rate.wrote(writer.pending());
-            for (ByteBuf next = writer.pollSealed(); next != null; next = writer.pollSealed()) {
-                link.write(next);
-            }
+            passSealed();
             encoded(outbox.takeFramesWritten());
             isFlushing = true;
             if (!link.flush(whenDrained)) {
@@ -296,6 +297,13 @@ final class WriteQueue {
             }
             isFlushing = false;
             writer.reuse();
+        }
+    }
+
+    private void passSealed() {
+        traffic.sent(writer.pending());
+        for (ByteBuf next = writer.pollSealed(); next != null; next = writer.pollSealed()) {
+            link.write(next);
         }
     }
 
