@@ -36,6 +36,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private final Owner owner;
     private final Callee callee;
     private final OutgoingCalls outgoing;
+    private final InterimReports reports;
     private final LinkBreak interruption;
     private final ChannelOutlets outlets = new ChannelOutlets();
 
@@ -69,6 +70,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
         this.owner = owner;
         this.callee = new Callee(node, routing.destinations()::changed, connection.peer());
         this.outgoing = new OutgoingCalls(routing, this);
+        this.reports = new InterimReports(routing, this, outgoing.calls());
         this.interruption = new LinkBreak(node, connection, true, routing.destinations()::changed);
     }
 
@@ -194,10 +196,10 @@ final class CallerLink implements ChannelLink, FrameHandler {
     public void onFrame(IncomingFrame frame) {
         switch (frame.type()) {
             case FrameType.OUTCOME -> outgoing.onOutcome(frame);
-            case FrameType.QUEUED -> outgoing.onQueued(frame);
-            case FrameType.STARTED -> outgoing.onStarted(frame);
-            case FrameType.PROGRESS -> outgoing.onProgress(frame);
-            case FrameType.CHECKPOINT -> outgoing.onCheckpoint(frame);
+            case FrameType.QUEUED -> reports.onQueued(frame);
+            case FrameType.STARTED -> reports.onStarted(frame);
+            case FrameType.PROGRESS -> reports.onProgress(frame);
+            case FrameType.CHECKPOINT -> reports.onCheckpoint(frame);
             case FrameType.NESTED -> outgoing.onNested(frame);
             case FrameType.BACKLOG -> outgoing.onBacklog(frame);
             case FrameType.VOTE -> routing.witnesses().onAnswer(this, frame);

@@ -2,15 +2,12 @@ package dev.hypha.core;
 
 import dev.hypha.Call;
 import dev.hypha.Failure;
-import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.CallerState.Event;
 import dev.hypha.core.internal.caller.EncodedArguments;
 import dev.hypha.core.internal.caller.HeldBack;
 import dev.hypha.core.internal.caller.LateSizes;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.frames.CallKinds;
-import dev.hypha.core.internal.frames.CallRanges;
-import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.Demands;
@@ -18,8 +15,6 @@ import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
-import dev.hypha.core.internal.frames.ProgressFrame;
-import dev.hypha.core.internal.frames.RangeFrame;
 import dev.hypha.core.internal.frames.SpawnFrame;
 import dev.hypha.core.internal.support.Fields;
 import dev.hypha.spi.WireException;
@@ -42,8 +37,8 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The calls of one [CallerLink]: writes them, and turns the callee's frames into their events. [IncomingCalls] is the
-/// other side.
+/// The calls of one [CallerLink]: writes them, and ends their attempts. [InterimReports] reads what arrives
+/// in between, and [IncomingCalls] is the other side.
 ///
 /// A call is added to [#calls] when it is written, by the one thread that may write at that time. The event loop
 /// removes it when the callee reports its end, which may be after its deadline.
@@ -240,65 +235,6 @@ final class OutgoingCalls {
     }
 
     // ---- called by the event loop
-
-    void onQueued(IncomingFrame frame) {
-        for (int each = 0, count = RangeFrame.count(frame.flags(), frame.body()); each < count; each++) {
-            onQueued(frame.id() + each, frame.flags());
-        }
-    }
-
-    private void onQueued(long id, int flags) {
-        @Nullable SpawnedCall<?> call = calls.get(id);
-        if (call == null) {
-            return;
-        }
-        boolean returnsConsent = (flags & (ControlFlags.QUEUED_FOR_PROCESSOR | ControlFlags.QUEUED_AGAIN)) != 0;
-        if (call.wins(returnsConsent ? Event.QUEUE_AGAIN : Event.QUEUE, link)
-                || CallerState.phase(call.state()) == CallerState.Phase.QUEUED) {
-            routing.balancing().queued(call, link, (flags & ControlFlags.QUEUED_FOR_PROCESSOR) == 0);
-        }
-    }
-
-    /// Keeps the encoded checkpoint: only the node that continues the task must be able to decode it.
-    void onCheckpoint(IncomingFrame frame) {
-        Checkpoint checkpoint = Checkpoint.read(frame.body());
-        @Nullable SpawnedCall<?> call = calls.get(frame.id());
-        if (call != null) {
-            call.checkpointed(checkpoint, link);
-        }
-        connection.consumed(frame.size());
-    }
-
-    void onProgress(IncomingFrame frame) {
-        @Nullable SpawnedCall<?> call = calls.get(frame.id());
-        if (call != null && !call.isDone()) {
-            call.progressed(ProgressFrame.read(frame.body()));
-        }
-    }
-
-    void onStarted(IncomingFrame frame) {
-        CallRanges consents = new CallRanges(connection);
-        for (int each = 0, count = RangeFrame.count(frame.flags(), frame.body()); each < count; each++) {
-            onStarted(frame.id() + each, frame.flags(), consents);
-        }
-        consents.finish();
-    }
-
-    private void onStarted(long id, int flags, CallRanges consents) {
-        @Nullable SpawnedCall<?> call = calls.get(id);
-        // from here on, losing the node means that the call may have run
-        boolean starts = call != null && call.wins(Event.START, link);
-        if ((flags & ControlFlags.STARTED_AWAITS_PROCEED) == 0) {
-            return;
-        }
-        if (call != null && starts) {
-            routing.balancing().stopsWaiting(call);
-            consents.add(new ControlFrame(FrameType.PROCEED, 0, id));
-        } else {
-            boolean isTakenBack = call != null && CallerState.phase(call.state()) == CallerState.Phase.TAKEN_BACK;
-            cancel(id, isTakenBack ? ControlFlags.CANCEL_TAKES_BACK : 0);
-        }
-    }
 
     void onOutcome(IncomingFrame frame) {
         long size = frame.size();

@@ -70,19 +70,7 @@ public record MembershipOptions(
     /// @param replacement the longest random delay before a join
     /// @return the new options
     public MembershipOptions withJoinJitterMillis(long replacement) {
-        return new MembershipOptions(
-                probeIntervalMillis,
-                probeTimeoutMillis,
-                indirectProbes,
-                gossipIntervalMillis,
-                gossipFanout,
-                suspicionMinMillis,
-                suspicionMaxFactor,
-                confirmations,
-                syncIntervalMillis,
-                replacement,
-                endedKeptMillis,
-                packetBytesMax);
+        return with(suspicionMinMillis, replacement);
     }
 
     /// These options with another time for which a node may be silent.
@@ -90,13 +78,17 @@ public record MembershipOptions(
     /// @param replacement the shortest time from suspicion to death
     /// @return the new options
     public MembershipOptions withSuspicionMinMillis(long replacement) {
+        return with(replacement, joinJitterMillis);
+    }
+
+    private MembershipOptions with(long suspicionMinMillis, long joinJitterMillis) {
         return new MembershipOptions(
                 probeIntervalMillis,
                 probeTimeoutMillis,
                 indirectProbes,
                 gossipIntervalMillis,
                 gossipFanout,
-                replacement,
+                suspicionMinMillis,
                 suspicionMaxFactor,
                 confirmations,
                 syncIntervalMillis,

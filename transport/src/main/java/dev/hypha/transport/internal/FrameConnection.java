@@ -1,38 +1,30 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.spi.WireException;
-import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.FrameType;
-import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.OutgoingBody;
 import dev.hypha.transport.OutgoingFrame;
 import dev.hypha.transport.PeerInfo;
-import dev.hypha.transport.TransportException;
 import dev.hypha.transport.TransportException.Code;
 import hypha.shaded.io.netty.buffer.ByteBuf;
 import hypha.shaded.io.netty.buffer.ByteBufAllocator;
 import hypha.shaded.io.netty.buffer.Unpooled;
-import hypha.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
-/// One connection from beginning to end: the handshake, the exchange of frames, and the end by a farewell of one side
-/// or a broken link.
+/// One connection from beginning to end: it joins the parts, and passes each frame that arrives to one of them or
+/// to the handler. [Greeting] has the handshake, and [ConnectionEnding] the ways to end.
 ///
 /// The link calls [#opened], and then reports to the [#reader]. A socket that resumes a connection gets one of these
 /// only for its handshake.
 final class FrameConnection implements Connection, FrameParser.Sink, ResumingLink.Owner {
-    private static final Logger LOG = NodeLog.of(FrameConnection.class);
-
     /// Acknowledgements come in smaller steps, so that a writer need not wait for their timer.
     private static final long KEPT_BYTES_MIN = 1 << 20;
 
-    private enum State {
+    enum State {
         GREETING,
         OPEN,
         CLOSING,
@@ -52,6 +44,8 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
     private final FrameParser parser;
     private final Liveness liveness;
     private final Greeting greeting;
+    private final ConnectionEnding ending;
+    private final ConnectionEvents events;
     private final ConnectionUpkeep upkeep;
     private final OutgoingFrame creditFrame;
     private final CompletableFuture<Connection> opening = new CompletableFuture<>();
@@ -62,8 +56,6 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
     private State state = State.GREETING;
     private @Nullable PeerInfo peer;
     private @Nullable FrameHandler handler;
-    private @Nullable CloseReason reason;
-    private @Nullable TransportException failure;
     private @Nullable Resumption resumption;
     private ByteBuf room = Unpooled.EMPTY_BUFFER;
     private ManagedConnection controls;
@@ -82,18 +74,15 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
         this.receiveCredit = new ReceiveCredit(setup.options().windowBytes());
         this.writer = new BatchWriter(memory, setup.values(), setup.options().chunkBytes());
         this.writes = new WriteQueue(link, writer, sendCredit, setup.options(), traffic, this::finished);
-        this.creditFrame = new ControlLaneFrame(out -> {
-            long bytes = receiveCredit.take();
-            if (bytes > 0) { // otherwise the previous frame has already included the credit
-                out.begin(FrameType.CREDIT, 0, 0);
-                out.writeLong(bytes);
-            }
-        });
+        this.creditFrame = new ControlLaneFrame(receiveCredit::writeFrame);
         this.acknowledgements = new Acknowledgements(link, writes::add);
         this.greeting = new Greeting(setup, link, writes::add);
         this.parser = new FrameParser(memory, setup.values(), setup.options().messageBytesMax(), traffic, this);
-        this.liveness = new Liveness(link, setup.options(), this::ping, this::silent);
-        this.upkeep = new ConnectionUpkeep(link, setup, new Subject());
+        this.ending = new ConnectionEnding(this, link, setup, parser, writes);
+        this.liveness = new Liveness(
+                link, setup.options(), id -> writes.add(ControlLaneFrame.signal(FrameType.PING, id)), ending::silent);
+        this.events = new ConnectionEvents(this, setup, liveness, writes);
+        this.upkeep = new ConnectionUpkeep(link, setup, events);
         this.controls = newControls();
     }
 
@@ -115,6 +104,29 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
         return upkeep;
     }
 
+    ConnectionEnding ending() {
+        return ending;
+    }
+
+    State state() {
+        return state;
+    }
+
+    @Nullable
+    FrameHandler handler() {
+        return handler;
+    }
+
+    @Nullable
+    Resumption resumption() {
+        return resumption;
+    }
+
+    /// From now on, the handler gets no frames.
+    void beginToClose() {
+        state = State.CLOSING;
+    }
+
     // Calls from the link.
 
     LinkReader reader() {
@@ -123,7 +135,7 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
 
     void opened() {
         greeting.start();
-        link.schedule(this::expireHandshake, setup.options().handshakeTimeout());
+        link.schedule(ending::expireHandshake, setup.options().handshakeTimeout());
     }
 
     @Override
@@ -164,12 +176,11 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
                 parser.receive(bytes);
             }
         } catch (ProtocolException e) {
-            refuse(e);
+            ending.refuse(e);
         } catch (WireException e) {
-            fail(CloseReason.Kind.PROTOCOL_ERROR, Code.PROTOCOL_ERROR, e.getMessage());
+            ending.fail(CloseReason.Kind.PROTOCOL_ERROR, Code.PROTOCOL_ERROR, e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("a handler of {} failed", link.address(), e);
-            fail(CloseReason.Kind.BROKEN, Code.PROTOCOL_ERROR, "a handler failed: " + e);
+            ending.handlerFailed(e);
         }
     }
 
@@ -180,8 +191,7 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
             try {
                 open.onReadComplete();
             } catch (RuntimeException e) {
-                LOG.error("a handler of {} failed", link.address(), e);
-                fail(CloseReason.Kind.BROKEN, Code.PROTOCOL_ERROR, "a handler failed: " + e);
+                ending.handlerFailed(e);
             }
         }
         int frames = framesRead;
@@ -202,20 +212,6 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
         }
     }
 
-    /// Handles a TLS failure before the handshake of the protocol. Passes the reason to the thread that waits for
-    /// the connection.
-    void tlsFailed(@Nullable Throwable cause) {
-        if (state == State.GREETING && failure == null) {
-            if (cause instanceof SslHandshakeTimeoutException) {
-                expireHandshake();
-                return;
-            }
-            TlsFailure why = TlsFailure.explain(cause);
-            failure = why.asException(setup.endpoint(), cause);
-            reason = new CloseReason(CloseReason.Kind.NOT_AUTHENTICATED, why.text());
-        }
-    }
-
     @Override
     public void closed(@Nullable Throwable cause) {
         if (state != State.CLOSED) {
@@ -225,10 +221,7 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
                 resumption.stop();
             }
             parser.close();
-            if (reason == null) {
-                reason = Causes.ofBreak(cause);
-            }
-            writes.closed(reason);
+            writes.closed(ending.linkClosed(cause));
         }
     }
 
@@ -236,22 +229,8 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
     private void finished() {
         link.release();
         ended.complete(null);
-        CloseReason why = reason == null ? new CloseReason(CloseReason.Kind.LOCAL, "the transport is closed") : reason;
         greeting.end();
-        FrameHandler last = handler;
-        if (last == null) {
-            TransportException known = failure;
-            opening.completeExceptionally(
-                    known != null
-                            ? known
-                            : new TransportException(Code.UNREACHABLE, setup.endpoint(), why.message(), null));
-            return;
-        }
-        try {
-            last.onClosed(why);
-        } catch (RuntimeException e) {
-            LOG.error("a handler of {} failed", link.address(), e);
-        }
+        ending.report();
     }
 
     // Frames.
@@ -300,7 +279,7 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
                 };
                 return;
             }
-            resumption = new Resumption(resuming, setup, agreed.peer(), agreed.session(), new Subject());
+            resumption = new Resumption(resuming, setup, agreed.peer(), agreed.session(), events);
             resumption.start();
             controls = newControls();
         }
@@ -329,7 +308,7 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
                 sendCredit.grant(frame.body().readLong());
                 writes.turn();
             }
-            case FrameType.CLOSE -> onFarewell(Handshake.Farewell.read(frame.body()));
+            case FrameType.CLOSE -> ending.onFarewell(Handshake.Farewell.read(frame.body()));
             case FrameType.RENEW -> {
                 if (setup.accepts()) {
                     throw new ProtocolException("RENEW from the side that dialled");
@@ -345,81 +324,6 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
                 }
             }
         }
-    }
-
-    // The end.
-
-    private void onFarewell(Handshake.Farewell farewell) {
-        CloseReason why = farewell.asReason();
-        if (resumption == null || state == State.CLOSING) {
-            end(why);
-        } else {
-            fail(why.kind(), Code.GOODBYE, why.message()); // without an answer, the peer would take the end for a break
-        }
-    }
-
-    private void refuse(ProtocolException e) {
-        String message = String.valueOf(e.getMessage());
-        if (e.isFromPeer()) {
-            failure = TransportException.byPeer(e.code(), setup.endpoint(), message, null);
-            end(new CloseReason(CloseReason.Kind.REMOTE, message));
-        } else {
-            fail(CloseReason.Kind.PROTOCOL_ERROR, e.code(), message);
-        }
-    }
-
-    private void silent() {
-        CloseReason why = new CloseReason(CloseReason.Kind.SILENT, "the peer was silent, and did not answer pings");
-        if (!controls.interrupt(why)) {
-            giveUp(why);
-        }
-    }
-
-    private void fail(CloseReason.Kind kind, Code code, @Nullable String message) {
-        String text = String.valueOf(message);
-        if (failure == null && handler == null) {
-            failure = new TransportException(code, setup.endpoint(), text, null);
-        }
-        if (reason == null) {
-            reason = new CloseReason(kind, text);
-        }
-        farewell(state == State.GREETING && setup.accepts() ? FrameType.REFUSED : FrameType.CLOSE, code, text);
-    }
-
-    /// Sends a last frame, before all frames that wait, and closes the connection.
-    private void farewell(byte type, Code code, String message) {
-        parser.stop();
-        if (state == State.CLOSED) {
-            return;
-        }
-        state = State.CLOSING;
-        if (!setup.session().resumes()) { // else the peer may expect a count, and no frame
-            writes.add(new ControlLaneFrame(out -> new Handshake.Farewell(code, message).write(out, type)));
-        }
-        link.execute(link::close);
-    }
-
-    private void end(CloseReason why) {
-        parser.stop();
-        if (reason == null) {
-            reason = why;
-        }
-        link.close();
-    }
-
-    private void expireHandshake() {
-        if (state == State.GREETING) {
-            long millis = setup.options().handshakeTimeout().toMillis();
-            String message = setup.accepts()
-                    ? "no handshake within " + millis + " ms"
-                    : "something takes connections there, and has said nothing of Hypha's protocol within " + millis
-                            + " ms: another program has the port, or the node hangs; see whose port it is (ss -ltnp)";
-            fail(CloseReason.Kind.SILENT, Code.HANDSHAKE_TIMEOUT, message);
-        }
-    }
-
-    private void ping(long id) {
-        writes.add(ControlLaneFrame.signal(FrameType.PING, id));
     }
 
     // Calls from the node.
@@ -456,33 +360,7 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
 
     @Override
     public void close(CloseReason why) {
-        if (setup.session().resumes()) {
-            return; // it ends with its handshake, and the connection that it continues may need it
-        }
-        try {
-            link.execute(() -> {
-                if (reason == null) {
-                    reason = why;
-                }
-                if (resumption != null) {
-                    resumption.closing();
-                }
-            });
-            link.schedule(link::close, setup.options().closeTimeout());
-        } catch (RejectedExecutionException e) {
-            LOG.debug("closed already", e);
-        }
-        writes.add(new Goodbye(why));
-    }
-
-    private void giveUp(CloseReason why) {
-        if (resumption != null) {
-            resumption.giveUp(why.message()); // first, as the way in which the socket has ended tells more
-        }
-        fail(
-                why.kind(),
-                why.kind() == CloseReason.Kind.DECLARED_DEAD ? Code.DECLARED_DEAD : Code.SILENT,
-                why.message());
+        ending.close(why);
     }
 
     ManagedConnection controls() {
@@ -499,12 +377,12 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
                 acknowledgements,
                 traffic,
                 resumption,
-                this::giveUp);
+                ending::giveUp);
     }
 
     /// Breaks the link without a farewell; the peer does not learn the reason.
     void abort(CloseReason why) {
-        controls.onLoop(() -> end(why));
+        controls.onLoop(() -> ending.end(why));
     }
 
     @Override
@@ -515,80 +393,5 @@ final class FrameConnection implements Connection, FrameParser.Sink, ResumingLin
     @Override
     public String toString() {
         return "Connection[" + (peer == null ? link.address() : peer.hello().node() + " at " + peer.address()) + "]";
-    }
-
-    /// This connection, as seen by its upkeep and its resumption.
-    private final class Subject implements ConnectionUpkeep.Subject, Resumption.Subject {
-        @Override
-        public void interrupted(CloseReason why) {
-            traffic.interrupted();
-            if (handler != null && reason == null) {
-                handler.onInterrupted(why);
-            }
-        }
-
-        @Override
-        public void resumed() {
-            traffic.resumed();
-            liveness.resumed();
-            if (handler != null) {
-                handler.onResumed();
-            }
-        }
-
-        @Override
-        public void end(CloseReason why) {
-            FrameConnection.this.end(why);
-        }
-
-        @Override
-        public @Nullable PeerInfo openPeer() {
-            return state == State.OPEN ? peer : null;
-        }
-
-        @Override
-        public void expel(@Nullable String why) {
-            fail(CloseReason.Kind.NOT_AUTHENTICATED, Code.NOT_AUTHENTICATED, why);
-        }
-
-        @Override
-        public void renew() {
-            FrameHandler open = handler;
-            if (setup.accepts()) {
-                writes.add(ControlLaneFrame.signal(FrameType.RENEW, 0));
-            } else if (open != null) {
-                open.onRenewalDue();
-            }
-        }
-    }
-
-    /// The last frame of a connection that the node closes. The peer closes the link after reading it, for which it
-    /// has some time.
-    private final class Goodbye implements Outbox.LastFrame {
-        private final CloseReason why;
-
-        Goodbye(CloseReason why) {
-            this.why = why;
-        }
-
-        @Override
-        public void writeTo(FrameWriter out) {
-            Code code = switch (why.kind()) {
-                case DECLARED_DEAD -> Code.DECLARED_DEAD;
-                case PROTOCOL_ERROR -> Code.PROTOCOL_ERROR;
-                default -> Code.GOODBYE;
-            };
-            new Handshake.Farewell(code, why.message()).write(out, FrameType.CLOSE);
-        }
-
-        @Override
-        public void dropped(CloseReason reason) {}
-
-        @Override
-        public void written() {
-            if (state == State.OPEN) {
-                state = State.CLOSING;
-            }
-        }
     }
 }

@@ -180,6 +180,15 @@ final class Handshake {
 
     /// A code and a reason: the body of `REFUSED`, `GOAWAY` and `CLOSE`.
     record Farewell(Code code, String reason) {
+        static Farewell of(CloseReason why) {
+            Code code = switch (why.kind()) {
+                case DECLARED_DEAD -> Code.DECLARED_DEAD;
+                case PROTOCOL_ERROR -> Code.PROTOCOL_ERROR;
+                default -> Code.GOODBYE;
+            };
+            return new Farewell(code, why.message());
+        }
+
         private static final int REASON_MAX = 1024;
 
         void write(FrameWriter out, byte type) {

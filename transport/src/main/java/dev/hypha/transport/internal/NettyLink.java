@@ -121,7 +121,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements SocketLink
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof SslHandshakeCompletionEvent over && !over.isSuccess()) {
-            connection.tlsFailed(over.cause());
+            connection.ending().tlsFailed(over.cause());
         }
     }
 
@@ -130,7 +130,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements SocketLink
         cause = cause instanceof Error ? cause : thrown;
         ErrorGuard.checkUsable("a connection", thrown);
         if (tls != null) {
-            connection.tlsFailed(thrown);
+            connection.ending().tlsFailed(thrown);
         }
         var _ = ctx.close();
     }

@@ -1,5 +1,7 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.transport.FrameType;
+import dev.hypha.transport.FrameWriter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -71,5 +73,14 @@ final class ReceiveCredit {
         long bytes = consumed.getAndSet(0);
         granted += bytes;
         return bytes;
+    }
+
+    /// Returns the consumed bytes to the peer.
+    void writeFrame(FrameWriter out) {
+        long bytes = take();
+        if (bytes > 0) { // otherwise the previous frame has already included the credit
+            out.begin(FrameType.CREDIT, 0, 0);
+            out.writeLong(bytes);
+        }
     }
 }
