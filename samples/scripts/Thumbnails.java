@@ -7,7 +7,7 @@ import java.time.Duration;
 /// Makes a JPEG for each image of a folder: hypha run [--ssh HOSTS] Thumbnails.java IN OUT
 /// Images travel as bytes, so workers need no shared disk, and a second run converts only what is new or changed.
 class Thumbnails {
-    @DistributedFunction(idempotent = true, version = 1) // raise the version when you change the result
+    @DistributedFunction(idempotent = true)
     static byte[] shrink(byte[] file, int pixels) throws IOException {
         BufferedImage image = ImageIO.read(new ByteArrayInputStream(file));
         if (image == null) throw new IOException("not an image");

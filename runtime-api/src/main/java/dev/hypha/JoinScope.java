@@ -197,8 +197,9 @@ public interface JoinScope<R> extends AutoCloseable {
     /// Stores each success in a folder, and takes the results that earlier runs have stored there instead of calling
     /// again. So a batch continues where it has stopped. Must be called before the first call is spawned.
     ///
-    /// A result belongs to the function's id and the values of its arguments. Changed code therefore needs a new
-    /// `version`, and the name of a file does not stand for its content. Failures are not stored. A crash loses up
+    /// A result belongs to the values of the arguments, to the code that the function reaches, and to the time
+    /// zone, locale, settings and properties. After a change, a warning names it, and the calls run again; see
+    /// [#keepResults]. The name of a file does not stand for its content. Failures are not stored. A crash loses up
     /// to a second of results, so spawning a function that is not `idempotent` throws an
     /// `IllegalArgumentException`.
     ///
@@ -208,6 +209,18 @@ public interface JoinScope<R> extends AutoCloseable {
     /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
     ///     support it
     default JoinScope<R> remember(Path folder) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot remember results");
+    }
+
+    /// Lets [#remember] also take results that were made with other code or settings, as after a fix for the one
+    /// input that has failed. Of several, it takes the newest. A new `version` of the function still runs its calls
+    /// again. The system property `hypha.remember.keep=true` does the same for all scopes.
+    ///
+    /// @return this scope
+    /// @throws IllegalStateException if the scope has no folder yet, or has spawned a call
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default JoinScope<R> keepResults() {
         throw new UnsupportedOperationException(getClass().getName() + " cannot remember results");
     }
 

@@ -92,7 +92,7 @@ class RunHereTest extends RunFixture {
         first.await("result " + calls / 2 + " ");
         first.kill();
         first.awaitExit();
-        try (Stream<Path> pieces = Files.list(folder.resolve("done/results-1"))) {
+        try (Stream<Path> pieces = Files.list(folder.resolve("done/results-2"))) {
             Path last = pieces.filter(it -> it.getFileName().toString().startsWith("@"))
                     .max(Path::compareTo)
                     .orElseThrow();

@@ -44,7 +44,7 @@ class ThumbnailsTest extends RunFixture {
         two.crash();
         first.await("big-2: the worker is lost");
         Await.until(() -> namesIn("out").size() > PHOTOS / 4
-                && namesIn("out/.remembered/results-1").stream().anyMatch(it -> it.startsWith("@")));
+                && namesIn("out/.remembered/results-2").stream().anyMatch(it -> it.startsWith("@")));
         first.kill();
         one.assertClean();
         Files.delete(pipe);

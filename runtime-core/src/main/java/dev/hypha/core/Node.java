@@ -99,7 +99,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     ///
     /// @param prepared what those have made
     public void setUpBy(PreparedNode prepared) {
-        base.units().settings(prepared.settings);
+        base.units().setUpBy(prepared);
     }
 
     /// Lets calls of other nodes wait until [#acceptCalls]. Must be called before the node listens.
@@ -288,7 +288,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
                 this,
                 this::spawn,
                 () -> new Speculation<>(parts.dispatcher()),
-                base.units()::codecOf,
+                folder -> base.units().remembering(spec.bindings()).open(folder),
                 window,
                 spec.options().cancelGrace(),
                 parts.unsent().inputs());

@@ -6,6 +6,8 @@ import dev.hypha.core.internal.bridge.UnitHost;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.code.UnitOffers;
+import dev.hypha.core.internal.remember.Remembering;
+import dev.hypha.core.internal.remember.Surroundings;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.NodeSetup;
 import dev.hypha.spi.ValueCodec;
@@ -28,6 +30,8 @@ final class NodeUnits {
     private final UnitOffers offers = new UnitOffers(true);
     private volatile Consumer<String> load = _ -> {};
     private volatile Map<String, String> settings = Map.of();
+    private volatile List<Class<?>> setupClasses = List.of();
+    private @Nullable Remembering remembering;
     private volatile @Nullable Route route;
 
     private record Route(ClassLoader program, String version) {}
@@ -41,8 +45,9 @@ final class NodeUnits {
         return offers;
     }
 
-    void settings(Map<String, String> ofSetups) {
-        settings = Map.copyOf(ofSetups);
+    void setUpBy(PreparedNode prepared) {
+        settings = Map.copyOf(prepared.settings);
+        setupClasses = List.copyOf(prepared.setupClasses);
     }
 
     /// The settings that the setups of a unit have seen.
@@ -57,6 +62,17 @@ final class NodeUnits {
     }
 
     // ---- calls
+
+    /// Made by the first scope that remembers, so that other programs load none of it.
+    synchronized Remembering remembering(Map<Class<?>, Object> bindings) {
+        if (remembering == null) {
+            remembering = new Remembering(
+                    this::codecOf,
+                    function -> new Surroundings(
+                            of(function).catalogues(), settingsOf(of(function)), setupClasses, bindings));
+        }
+        return remembering;
+    }
 
     ValueCodec codecOf(Call<?> call) {
         return of(call.function()).values();

@@ -25,6 +25,7 @@ public final class PreparedNode implements AutoCloseable {
     private final Set<String> asked = new TreeSet<>();
     final Map<Class<?>, Object> objects = new LinkedHashMap<>();
     final Map<String, String> labels = new LinkedHashMap<>();
+    final List<Class<?>> setupClasses = new ArrayList<>();
     final List<RuntimeListener> listeners = new ArrayList<>();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
@@ -97,6 +98,7 @@ public final class PreparedNode implements AutoCloseable {
                 throw e;
             }
             before.add(access);
+            prepared.setupClasses.add(each.getClass());
             prepared.asked.addAll(access.asked());
             LOG.info("node {} was set up by {}", name, SetupFinder.named(each.getClass()));
         }

@@ -17,15 +17,18 @@ import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.FileCheckpointStore;
+import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +46,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// Each scope stands for one run of a program.
 class RememberTest {
     private static final AtomicInteger STARTS = new AtomicInteger();
-    private static final String FORMAT = "results-1";
+    private static final String FORMAT = "results-2";
 
-    private final LocalRuntime runtime =
-            LocalRuntime.builder().node("a", _ -> {}).node("b", _ -> {}).start();
+    private LocalRuntime runtime = start();
 
     @TempDir
     Path folder;
@@ -93,6 +95,20 @@ class RememberTest {
     @DistributedFunction
     static String charge() {
         return "paid";
+    }
+
+    @DistributedFunction(idempotent = true)
+    static double sample() {
+        return Math.random();
+    }
+
+    private static LocalRuntime start() {
+        return LocalRuntime.builder().node("a", _ -> {}).node("b", _ -> {}).start();
+    }
+
+    private void restart() {
+        runtime.close();
+        runtime = start();
     }
 
     @AfterEach
@@ -143,6 +159,8 @@ class RememberTest {
             startsFor(2);
             Files.write(piece, Arrays.copyOf(Files.readAllBytes(piece), (int) Files.size(piece) - 3));
         }
+        assertEquals(0, startsFor(1, 2), "a runtime reads each piece once");
+        restart();
         assertEquals(1, startsFor(1, 2));
         assertEquals(0, startsFor(1, 2));
     }
@@ -176,6 +194,46 @@ class RememberTest {
         assertFalse(isRemembered(orderWith(Set.of("AaB", "B"))));
         assertFalse(isRemembered(orderWith(new LinkedHashSet<>(tags))));
         assertFalse(isRemembered(orderWith(new LinkedHashSet<>(tags.reversed()))));
+    }
+
+    @Test
+    void theOrderBehindAWrapperCounts() throws InterruptedException {
+        for (List<String> names : List.of(List.of("net", "gross"), List.of("gross", "net"))) {
+            Map<String, Integer> columns = new LinkedHashMap<>();
+            names.forEach(each -> columns.put(each, 10));
+            assertFalse(isRemembered(RememberTestCalls.draw(Collections.unmodifiableMap(columns))));
+            assertTrue(isRemembered(RememberTestCalls.draw(Collections.unmodifiableMap(columns))));
+        }
+    }
+
+    @Test
+    void eachRoundHasItsOwnSampleAndTheSameOneInTheNextRun() throws InterruptedException {
+        List<Double> first = rounds();
+        assertEquals(3, Set.copyOf(first).size());
+        restart();
+        assertEquals(first, rounds());
+    }
+
+    private List<Double> rounds() throws InterruptedException {
+        List<Double> samples = new ArrayList<>();
+        while (samples.size() < 3) {
+            try (JoinScope<Double> scope = newRun()) {
+                samples.add(scope.spawn(RememberTestCalls.sample()).join());
+            }
+        }
+        return samples;
+    }
+
+    @Test
+    void aScopeSeesWhatOthersHaveStoredOrDeleted() throws Exception {
+        startsFor();
+        try (LocalRuntime other = start();
+                JoinScope<byte[]> scope = other.<byte[]>scope().remember(folder)) {
+            var _ = scope.spawn(RememberTestCalls.filled(1)).join();
+        }
+        assertEquals(0, startsFor(1));
+        NodeFolder.deleteTree(folder.resolve(FORMAT));
+        assertEquals(1, startsFor(1));
     }
 
     @Test
@@ -253,7 +311,7 @@ class RememberTest {
         }
     }
 
-    /// Another JVM has written it, so this also shows that the hash is stable.
+    /// The release 21c5e9d has written it, so this also shows that the hash is stable.
     @Test
     void aFolderOfTheFirstFormatIsRead() throws Exception {
         Fixtures.copy(Path.of("src/test/resources/remembered"), folder);
@@ -265,11 +323,14 @@ class RememberTest {
         }
     }
 
-    /// Writes that fixture into a folder.
-    public static void main(String[] arguments) throws InterruptedException {
-        try (LocalRuntime runtime = LocalRuntime.start();
-                JoinScope<Order> scope = runtime.<Order>scope().remember(Path.of(arguments[0]))) {
-            var _ = scope.spawn(orderWith(Set.of("a", "b", "c"))).join();
-        }
+    @Test
+    void aResultOfTheFirstFormatIsNotUsedAfterALaterChange() throws Exception {
+        Fixtures.copy(Path.of("src/test/resources/remembered"), folder);
+        assertTrue(isRemembered(orderWith(Set.of("a", "b", "c"))));
+        runtime.close();
+        runtime = LocalRuntime.builder().setting("tax", "7").start();
+        assertFalse(isRemembered(orderWith(Set.of("a", "b", "c"))));
+        restart();
+        assertTrue(isRemembered(orderWith(Set.of("a", "b", "c"))));
     }
 }

@@ -1,6 +1,7 @@
 package dev.hypha.spi.internal;
 
 import dev.hypha.DistributedRuntime;
+import java.util.Map;
 import java.util.Optional;
 
 /// `hypha run`, as the runtime sees it from inside the program that it has started. Thread safe.
@@ -22,6 +23,12 @@ public abstract class Launcher {
 
     /// Starts a client of the workers that have the program's code.
     public abstract DistributedRuntime open();
+
+    /// What the workers were given that can change a result, by the keys `property NAME`, `variable NAME` and
+    /// `setting NAME`. The values may be secrets.
+    public Map<String, String> conditions() {
+        return Map.of();
+    }
 
     /// Counts a result that a scope has taken from an earlier run.
     public abstract void countRemembered();

@@ -11,10 +11,8 @@ import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Progress;
-import dev.hypha.core.internal.remember.CallKey;
 import dev.hypha.core.internal.remember.RememberedResults;
 import dev.hypha.core.internal.support.TimeLimit;
-import dev.hypha.spi.ValueCodec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +38,7 @@ public final class Scope<R> implements JoinScope<R> {
 
     private final DistributedRuntime node;
     private final Supplier<Spawner<R>> speculation;
-    private final Function<Call<?>, ValueCodec> codecs;
+    private final Function<Path, RememberedResults> remembering;
     private final ScopeCalls<R> calls;
     private final ScopeInputs waitingInputs;
     /// The calls whose outcomes [#next] and [#each] return.
@@ -60,12 +58,12 @@ public final class Scope<R> implements JoinScope<R> {
             DistributedRuntime node,
             Spawner<R> spawning,
             Supplier<Spawner<R>> speculation,
-            Function<Call<?>, ValueCodec> codecs,
+            Function<Path, RememberedResults> remembering,
             ScopeWindow window,
             Duration cancelGrace,
             ScopeInputs waitingInputs) {
         this.waitingInputs = waitingInputs;
-        this.codecs = codecs;
+        this.remembering = remembering;
         this.spawning = spawning;
         this.speculation = speculation;
         this.node = node;
@@ -100,13 +98,13 @@ public final class Scope<R> implements JoinScope<R> {
     }
 
     private Handle<R> findOrSpawn(Call<R> call, RememberedResults known) {
-        @Nullable CallKey key = known.keyOf(call).orElse(null);
+        RememberedResults.@Nullable Key key = known.keyOf(call).orElse(null);
         if (key == null) {
             return spawning.spawn(call, limit, rate);
         }
         var earlier = known.find(key, call);
         return earlier.isPresent()
-                ? new RememberedHandle<>(call, key, earlier.get().value())
+                ? new RememberedHandle<>(call, key.call(), earlier.get().value())
                 : new StoringHandle<>(spawning.spawn(call, limit, rate), result -> known.add(key, call, result));
     }
 
@@ -313,7 +311,18 @@ public final class Scope<R> implements JoinScope<R> {
             throw new IllegalStateException(
                     "the folder of a scope must be set once, before its first call, was " + folder);
         }
-        results = new RememberedResults(folder, codecs);
+        results = remembering.apply(folder);
+        return this;
+    }
+
+    @Override
+    public JoinScope<R> keepResults() {
+        @Nullable RememberedResults known = results;
+        if (known == null || calls.counts().spawned() > 0) {
+            throw new IllegalStateException(
+                    "keepResults() must be called after remember(folder), and before the first call of a scope");
+        }
+        known.keep();
         return this;
     }
 

@@ -21,7 +21,7 @@ public record CallKey(long high, long low) {
         return new CallKey(hash.getLong(), hash.getLong());
     }
 
-    /// Equal calls of one scope may have different results, as in a random simulation, so each has its own key.
+    /// Equal calls may have different results, as in a random simulation, so each has its own key.
     CallKey repeated(int earlierCalls) {
         return new CallKey(high, low + earlierCalls);
     }

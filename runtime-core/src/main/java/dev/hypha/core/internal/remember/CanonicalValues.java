@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.remember;
 
 import dev.hypha.Shared;
+import dev.hypha.core.internal.reach.Hashes;
 import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
@@ -10,7 +11,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Writes equal values as equal bytes in every JVM, for hashing. The real codec does not: it names the class of a list,
@@ -34,17 +35,18 @@ import org.jspecify.annotations.Nullable;
 record CanonicalValues(ValueCodec leaves) implements ValueCodec {
     private static final int FIRST_BYTES = 128;
 
+    /// With their views. The order of an enum's set or map follows from its elements.
+    private static final Pattern UNORDERED = Pattern.compile(
+            "java\\.util\\.(HashSet|(Identity|Weak|concurrent\\.Concurrent)?HashMap|Hashtable|Properties"
+                    + "|ImmutableCollections|EnumMap|(Regular|Jumbo)EnumSet)(\\$.*)?");
+
     /// The SHA-256 of what an action writes.
     ByteBuffer hash(Consumer<WireWriter> writing) {
         WireWriter out = new WireWriter(this, ByteBuffer.allocate(FIRST_BYTES));
         writing.accept(out);
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(out.buffer().flip());
-            return ByteBuffer.wrap(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        MessageDigest digest = Hashes.sha256();
+        digest.update(out.buffer().flip());
+        return ByteBuffer.wrap(digest.digest());
     }
 
     @Override
@@ -60,16 +62,28 @@ record CanonicalValues(ValueCodec leaves) implements ValueCodec {
             case Record record -> writeRecord(record, out);
             case Object[] array -> writeInOrder(array.getClass().getName(), Arrays.asList(array), out);
             case Object other when mayHaveMoreThanElements(other) -> writeLeaf(other, out);
-            case SequencedSet<?> set -> writeInOrder("ordered set", set, out);
-            case SequencedMap<?, ?> map -> writeInOrder("ordered map", map.entrySet(), out);
-            case Set<?> set -> writeInAnyOrder("set", set, out);
-            case Map<?, ?> map -> writeInAnyOrder("map", map.entrySet(), out);
+            case Set<?> set when hasNoOrder(set) -> writeInAnyOrder("set", set, out);
+            case Map<?, ?> map when hasNoOrder(map) -> writeInAnyOrder("map", map.entrySet(), out);
+            case Set<?> set -> writeInOrder("ordered set", set, out);
+            case Map<?, ?> map -> writeInOrder("ordered map", map.entrySet(), out);
             case Collection<?> list -> writeInOrder("list", list, out);
             case Map.Entry<?, ?> entry -> writeInOrder("entry", Arrays.asList(entry.getKey(), entry.getValue()), out);
             case Optional<?> optional ->
                 writeInOrder("optional", optional.stream().toList(), out);
             default -> writeLeaf(value, out);
         }
+    }
+
+    /// Whether it is a set or map that is known to keep no order. A wrapper does not show what it wraps.
+    static boolean hasNoOrder(Object value) {
+        return switch (value) {
+            case SequencedSet<?> _, SequencedMap<?, ?> _ -> false;
+            case Set<?> set when set.size() < 2 -> true;
+            case Map<?, ?> map when map.size() < 2 -> true;
+            case Set<?> _, Map<?, ?> _ ->
+                UNORDERED.matcher(value.getClass().getName()).matches();
+            default -> false;
+        };
     }
 
     /// Such as a comparator, defaults, or the fields of a class that is not the JDK's.

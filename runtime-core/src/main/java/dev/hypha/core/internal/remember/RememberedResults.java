@@ -2,8 +2,8 @@ package dev.hypha.core.internal.remember;
 
 import dev.hypha.Call;
 import dev.hypha.Outcome;
-import dev.hypha.checkpoint.CheckpointStore;
-import dev.hypha.checkpoint.FileCheckpointStore;
+import dev.hypha.checkpoint.CheckpointException;
+import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
@@ -15,6 +15,7 @@ import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,33 +29,61 @@ import org.slf4j.Logger;
 /// The results of one scope's calls in a folder. A result that cannot be stored or read only costs its call again, so
 /// that is a warning. Thread safe.
 public final class RememberedResults {
+    /// The system property that keeps results after a change.
+    static final String KEEP = "hypha.remember.keep";
+
     private static final Logger LOG = NodeLog.of(RememberedResults.class);
     private static final int FIRST_BYTES = 128;
 
     private final Path folder;
     private final Function<Call<?>, ValueCodec> codecs;
-    private final CheckpointStore store;
+    private final FolderUse use;
+    private final Function<FunctionDescriptor<?, ?>, FunctionWatch> watching;
+    private final Map<FunctionDescriptor<?, ?>, FunctionWatch> watches = new ConcurrentHashMap<>();
     private final EarlierResults earlier;
     private final ResultWriter writer;
     private final Map<CallKey, Integer> occurrences = new ConcurrentHashMap<>();
     private final LongAdder found = new LongAdder();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile boolean keeps = Boolean.getBoolean(KEEP);
 
-    /// Creates the folder, or reads it.
-    ///
-    /// @param codecs gives the codec that knows the types of a call
-    public RememberedResults(Path folder, Function<Call<?>, ValueCodec> codecs) {
+    /// A call, and the code and conditions with which it would run now.
+    public static final class Key {
+        private final CallKey call;
+        private final Fingerprint fingerprint;
+
+        private Key(CallKey call, Fingerprint fingerprint) {
+            this.call = call;
+            this.fingerprint = fingerprint;
+        }
+
+        public CallKey call() {
+            return call;
+        }
+    }
+
+    RememberedResults(
+            Path folder,
+            FolderUse use,
+            Function<Call<?>, ValueCodec> codecs,
+            Function<FunctionDescriptor<?, ?>, FunctionWatch> watching) {
         this.folder = folder;
+        this.use = use;
         this.codecs = codecs;
-        store = FileCheckpointStore.open(folder);
-        earlier = new EarlierResults(store);
-        writer = new ResultWriter(store, failure -> warnOnce("stored", failure));
+        this.watching = watching;
+        earlier = use.results();
+        writer = new ResultWriter(earlier, failure -> warnOnce("stored", failure));
         writer.start();
     }
 
+    /// Also takes the results of other code and conditions.
+    public void keep() {
+        keeps = true;
+    }
+
     /// Counts a call, and returns its key. Empty if the arguments cannot be encoded, which the call itself reports.
-    public Optional<CallKey> keyOf(Call<?> call) {
+    public Optional<Key> keyOf(Call<?> call) {
         if (!call.function().traits().idempotent()) {
             throw new IllegalArgumentException(
                     "HYP-CKPT-009 " + call.function().name() + " is not idempotent, and a scope"
@@ -63,17 +92,30 @@ public final class RememberedResults {
         }
         try {
             CallKey key = CallKey.of(call, call.function(), codecs.apply(call));
-            return Optional.of(key.repeated(occurrences.merge(key, 1, Integer::sum) - 1));
+            FunctionWatch watch = watches.computeIfAbsent(call.function(), watching);
+            Fingerprint fingerprint = watch.fingerprint();
+            store(call.function(), fingerprint);
+            // A later scope wants new samples, but goes over other calls again to get the results that it has.
+            int count = watch.varies() ? use.count(key) : occurrences.merge(key, 1, Integer::sum);
+            return Optional.of(new Key(key.repeated(count - 1), fingerprint));
         } catch (RuntimeException | StackOverflowError e) {
             warnOnce("stored", e);
             return Optional.empty();
         }
     }
 
-    /// The result of an earlier run.
-    public <R> Optional<Outcome.Success<@Nullable R>> find(CallKey key, Call<R> call) {
+    private void store(FunctionDescriptor<?, ?> function, Fingerprint fingerprint) {
         try {
-            return earlier.find(key).map(bytes -> {
+            earlier.fingerprints().add(function.id(), fingerprint);
+        } catch (CheckpointException e) {
+            warnOnce("stored", e); // the results of a folder that is read-only are still good
+        }
+    }
+
+    /// The result of an earlier run.
+    public <R> Optional<Outcome.Success<@Nullable R>> find(Key key, Call<R> call) {
+        try {
+            return choose(key, call.function()).flatMap(earlier::bytesOf).map(bytes -> {
                 Map<Class<?>, Set<String>> storedFields = new HashMap<>();
                 WireReader in = new WireReader(codecs.apply(call).forStore(storedFields::put), ByteBuffer.wrap(bytes));
                 @Nullable R result = call.function().readResult(in);
@@ -87,6 +129,36 @@ public final class RememberedResults {
             warnOnce("read", e);
             return Optional.empty();
         }
+    }
+
+    private Optional<EarlierResults.Stored> choose(Key key, FunctionDescriptor<?, ?> function) {
+        List<EarlierResults.Stored> all = earlier.find(key.call);
+        for (EarlierResults.Stored each : all) {
+            if (earlier.fingerprints().hashOf(function.id(), each.key()) == key.fingerprint.hash()) {
+                if (each.key().fingerprint() == ResultKey.UNRECORDED && use.isFirstWarning(ResultPiece.FIRST_SCOPE)) {
+                    LOG.warn(
+                            "HYP-CKPT-011 {} has results of an older release, which did not record their code."
+                                    + " They are used; delete the folder if they were made with other code or settings",
+                            folder);
+                }
+                return Optional.of(each);
+            }
+        }
+        if (!all.isEmpty() && use.isFirstWarning(function.toString() + keeps)) {
+            LOG.warn(
+                    "HYP-CKPT-010 since results of {} were stored in {}, this has changed: {}. {}",
+                    function.name(),
+                    folder,
+                    earlier.fingerprints()
+                            .find(function.id(), all.getFirst().key())
+                            .map(key.fingerprint::changesSince)
+                            .orElse("its code or what that reads"),
+                    keeps
+                            ? "They are used all the same, as requested"
+                            : "Those calls run again; to use the results instead, start with "
+                                    + (Launcher.current().isPresent() ? "--keep-results" : "-D" + KEEP + "=true"));
+        }
+        return keeps ? all.stream().findFirst() : Optional.empty();
     }
 
     /// The codec fills a field that was added or renamed with zero, which no call has returned.
@@ -106,7 +178,7 @@ public final class RememberedResults {
     }
 
     /// Encodes a result now, and stores it soon. It may wait for the disk.
-    public <R> void add(CallKey key, Call<R> call, @Nullable R result) {
+    public <R> void add(Key key, Call<R> call, @Nullable R result) {
         try {
             WireWriter out =
                     new WireWriter(codecs.apply(call).forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
@@ -114,7 +186,7 @@ public final class RememberedResults {
                     .run(() -> call.function().writeResult(result, out));
             byte[] bytes = new byte[out.buffer().position()];
             out.buffer().get(0, bytes);
-            writer.add(key, bytes);
+            writer.add(new ResultKey(key.call, key.fingerprint.hash()), bytes);
         } catch (RuntimeException e) {
             warnOnce("stored", e);
         }
@@ -139,7 +211,6 @@ public final class RememberedResults {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             writer.close();
-            store.close();
             if (found() > 0) {
                 LOG.info("{} results were remembered in {}, and needed no call", found(), folder);
             }

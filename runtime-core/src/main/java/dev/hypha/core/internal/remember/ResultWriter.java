@@ -2,7 +2,6 @@ package dev.hypha.core.internal.remember;
 
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointKey;
-import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,7 +17,7 @@ final class ResultWriter {
 
     private static final int PIECE_BYTES = 1 << 20;
 
-    private final CheckpointStore store;
+    private final EarlierResults store;
     private final Consumer<RuntimeException> failures;
 
     /// Keeps the pieces of programs apart that use the folder at the same time.
@@ -26,11 +25,11 @@ final class ResultWriter {
 
     private final Object writing = new Object();
     private long lastNumber;
-    private Map<CallKey, byte[]> waiting = new HashMap<>();
+    private Map<ResultKey, byte[]> waiting = new HashMap<>();
     private long waitingBytes;
     private volatile boolean closed;
 
-    ResultWriter(CheckpointStore store, Consumer<RuntimeException> failures) {
+    ResultWriter(EarlierResults store, Consumer<RuntimeException> failures) {
         this.store = store;
         this.failures = failures;
     }
@@ -44,8 +43,8 @@ final class ResultWriter {
     }
 
     /// Whoever fills a piece writes it, so a slow disk holds up the batch instead of filling the heap.
-    void add(CallKey key, byte[] result) {
-        Map<CallKey, byte[]> full;
+    void add(ResultKey key, byte[] result) {
+        Map<ResultKey, byte[]> full;
         synchronized (this) {
             waiting.put(key, result);
             waitingBytes += ResultPiece.HEADER_BYTES + result.length;
@@ -57,8 +56,8 @@ final class ResultWriter {
         write(() -> full);
     }
 
-    private synchronized Map<CallKey, byte[]> takeWaiting() {
-        Map<CallKey, byte[]> taken = waiting;
+    private synchronized Map<ResultKey, byte[]> takeWaiting() {
+        Map<ResultKey, byte[]> taken = waiting;
         waiting = new HashMap<>();
         waitingBytes = 0;
         return taken;
@@ -69,9 +68,9 @@ final class ResultWriter {
     }
 
     /// Takes the results under the lock, so that closing waits for those that another thread has taken.
-    private void write(Supplier<Map<CallKey, byte[]>> taking) {
+    private void write(Supplier<Map<ResultKey, byte[]>> taking) {
         synchronized (writing) {
-            Map<CallKey, byte[]> results = taking.get();
+            Map<ResultKey, byte[]> results = taking.get();
             if (results.isEmpty()) {
                 return;
             }

@@ -1,0 +1,61 @@
+package dev.hypha.core.internal.remember;
+
+import dev.hypha.Call;
+import dev.hypha.core.internal.reach.Reach;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ValueCodec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/// What the scopes of one node share, so that each folder and the code of each function are read once. Thread safe.
+public final class Remembering {
+    /// The store of each has buffers outside the heap.
+    private static final int FOLDERS_IN_MEMORY = 8;
+
+    private final SequencedSet<FolderUse> recent = new LinkedHashSet<>();
+    private final Function<Call<?>, ValueCodec> codecs;
+    private final Function<FunctionDescriptor<?, ?>, Surroundings> surroundings;
+    private final Map<Path, FolderUse> folders = new ConcurrentHashMap<>();
+
+    /// Weak, so that a unit can be unloaded.
+    private final Map<FunctionDescriptor<?, ?>, Map<Set<String>, Reach>> reaches =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    /// Reads nothing yet.
+    ///
+    /// @param codecs gives the codec that knows the types of a call
+    public Remembering(
+            Function<Call<?>, ValueCodec> codecs, Function<FunctionDescriptor<?, ?>, Surroundings> surroundings) {
+        this.codecs = codecs;
+        this.surroundings = surroundings;
+    }
+
+    /// Creates a folder for a scope, or reads what is new in it.
+    public RememberedResults open(Path folder) {
+        FolderUse use = folders.compute(
+                folder.toAbsolutePath().normalize(),
+                (path, known) -> known != null && Files.exists(path) ? known : new FolderUse(path));
+        synchronized (recent) {
+            recent.addLast(use);
+            if (recent.size() > FOLDERS_IN_MEMORY) {
+                recent.removeFirst().forgetResults();
+            }
+        }
+        return new RememberedResults(
+                folder,
+                use,
+                codecs,
+                function -> new FunctionWatch(
+                        function,
+                        surroundings.apply(function),
+                        reaches.computeIfAbsent(function, _ -> new ConcurrentHashMap<>())));
+    }
+}
