@@ -59,6 +59,8 @@ class ArchitectureTest {
             core.internal.support.TimeLimit: processes
             blobs.internal.ValueFiles: processes
             blobs.internal.transfer.Workers: processes
+            # A run warns of what functions read, with the analysis that remembered results have.
+            core.internal.reach.StateReads: cli
             # Operators see the children, and programs do not.
             processes.internal.node: cli processes-console
 
