@@ -19,6 +19,7 @@ import dev.hypha.transport.Transports;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -33,6 +34,15 @@ final class BreakingClusterRuntimeContractTest extends RuntimeContract {
 
     private final TestCertificates certificates = new TestCertificates("contract");
 
+    private volatile boolean breaks;
+
+    /// A burst is only divided evenly between equally quick workers: an idle one takes the waiting calls of
+    /// one that pauses.
+    @BeforeEach
+    void chooseLinks(TestInfo test) {
+        breaks = !test.getDisplayName().startsWith("aBurstIsDividedEvenly");
+    }
+
     @Override
     protected ClusterFixture start(FixtureSpec spec) {
         return new ClusterRuntimeFixture(
@@ -43,7 +53,7 @@ final class BreakingClusterRuntimeContractTest extends RuntimeContract {
     }
 
     /// Listens behind a relay, which ends with the node.
-    private static final class Relayed implements Transport {
+    private final class Relayed implements Transport {
         private final Transport real;
         private final List<TcpRelay> relays = new CopyOnWriteArrayList<>();
 
@@ -55,7 +65,9 @@ final class BreakingClusterRuntimeContractTest extends RuntimeContract {
         public Listener listen(Endpoint endpoint, Hello self, ValueCodec values, FrameHandler.Factory handlers) {
             Listener behind = real.listen(endpoint, self, values, handlers);
             TcpRelay relay = assertDoesNotThrow(() -> new TcpRelay(((Endpoint.Tcp) behind.endpoint()).port()));
-            relay.breakOften();
+            if (breaks) {
+                relay.breakOften();
+            }
             relays.add(relay);
             return new Listener() {
                 @Override
