@@ -1,5 +1,6 @@
 package dev.hypha.spi.internal;
 
+import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import java.util.Map;
 import java.util.Optional;
@@ -31,5 +32,5 @@ public abstract class Launcher {
     }
 
     /// Counts a result that a scope has taken from an earlier run.
-    public abstract void countRemembered();
+    public abstract void countRemembered(Call<?> call);
 }

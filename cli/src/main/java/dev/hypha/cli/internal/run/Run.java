@@ -1,8 +1,11 @@
 package dev.hypha.cli.internal.run;
 
+import dev.hypha.Call;
+import dev.hypha.cli.internal.run.check.UnsentState;
 import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.program.MainMethod;
 import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.report.CallReport;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.Summary;
@@ -20,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +40,17 @@ final class Run extends Launcher {
     private volatile boolean wasOpened;
     private volatile boolean hasReturned;
 
-    Run(RunDescription description, Workers workers, Optional<CallReport> report, Messages messages) {
+    Run(RunDescription description, Workers workers, Optional<CallReport> report, RunCache cache, Messages messages) {
         this.description = description;
         this.program = description.program();
         this.report = report;
         report.ifPresent(listeners::add);
+        listeners.add(new UnsentState(
+                program.jars(),
+                cache,
+                name -> !workers.areOnThisMachine()
+                        && !description.workers().variables().containsKey(name),
+                messages));
         this.workers = workers;
         this.messages = messages;
     }
@@ -79,8 +89,14 @@ final class Run extends Launcher {
     }
 
     @Override
-    public void countRemembered() {
+    public void countRemembered(Call<?> call) {
         summary.countRemembered();
+        report.ifPresent(it -> it.remembered(call));
+    }
+
+    @Override
+    public Map<String, String> conditions() {
+        return description.conditions();
     }
 
     /// Its one user has the rights of the run, so the workers' policy alone decides.

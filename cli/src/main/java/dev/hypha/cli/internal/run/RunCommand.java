@@ -107,6 +107,7 @@ final class RunCommand extends Subcommand {
                             run,
                             workers,
                             Optional.ofNullable(report).map(file -> CallReport.open(file, messages)),
+                            cache,
                             messages)
                     .execute(given.arguments(), console);
         } catch (IOException e) {

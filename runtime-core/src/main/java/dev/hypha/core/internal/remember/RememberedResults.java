@@ -52,8 +52,10 @@ public final class RememberedResults {
     public static final class Key {
         private final CallKey call;
         private final Fingerprint fingerprint;
+        private final boolean isOfOtherScope;
 
-        private Key(CallKey call, Fingerprint fingerprint) {
+        private Key(CallKey call, Fingerprint fingerprint, boolean isOfOtherScope) {
+            this.isOfOtherScope = isOfOtherScope;
             this.call = call;
             this.fingerprint = fingerprint;
         }
@@ -96,8 +98,9 @@ public final class RememberedResults {
             Fingerprint fingerprint = watch.fingerprint();
             store(call.function(), fingerprint);
             // A later scope wants new samples, but goes over other calls again to get the results that it has.
-            int count = watch.varies() ? use.count(key) : occurrences.merge(key, 1, Integer::sum);
-            return Optional.of(new Key(key.repeated(count - 1), fingerprint));
+            int inRuntime = use.count(key);
+            int count = watch.varies() ? inRuntime : occurrences.merge(key, 1, Integer::sum);
+            return Optional.of(new Key(key.repeated(count - 1), fingerprint, count < inRuntime));
         } catch (RuntimeException | StackOverflowError e) {
             warnOnce("stored", e);
             return Optional.empty();
@@ -122,7 +125,14 @@ public final class RememberedResults {
                 in.expectEnd();
                 storedFields.forEach(RememberedResults::checkComplete);
                 found.increment();
-                Launcher.current().ifPresent(Launcher::countRemembered);
+                if (key.isOfOtherScope && use.isFirstWarning("rounds of " + call.function())) {
+                    LOG.warn(
+                            "HYP-CKPT-013 calls of {} get the results that equal calls of an earlier scope have in {}."
+                                    + " If each round should run anew, pass its number as an argument",
+                            call.function().name(),
+                            folder);
+                }
+                Launcher.current().ifPresent(launcher -> launcher.countRemembered(call));
                 return new Outcome.Success<@Nullable R>(result);
             });
         } catch (RuntimeException e) {

@@ -61,7 +61,7 @@ public final class UnsentState implements RuntimeListener {
                     && warned.add("property " + name)) {
                 warn(function.name() + " reads the property " + name
                         + ", which the program has changed only in its own JVM;"
-                        + " pass the value as an argument, or start with JDK_JAVA_OPTIONS=-D" + name + "=VALUE");
+                        + " pass the value as an argument, or start with -D" + name + "=VALUE");
             }
         }
         checkDefaults();
@@ -114,6 +114,6 @@ public final class UnsentState implements RuntimeListener {
     }
 
     private void warn(String text) {
-        messages.say("HYP-LAUNCH-020 " + text);
+        messages.say("HYP-LAUNCH-006 " + text);
     }
 }

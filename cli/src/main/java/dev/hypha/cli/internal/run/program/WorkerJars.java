@@ -87,7 +87,7 @@ public final class WorkerJars {
 
     private static boolean isLibrary(Path entry) {
         return !isCore(entry)
-                && Files.isRegularFile(entry)
+                && entry.toString().endsWith(".jar")
                 && !IS_HYPHA.matcher(entry.toString().replace('\\', '/')).find();
     }
 

@@ -146,7 +146,7 @@ class UnsentStateTest {
             });
             assertHas(
                     lines,
-                    "HYP-LAUNCH-020",
+                    "HYP-LAUNCH-006",
                     "--env " + VARIABLE,
                     "property shop.tax",
                     "zone to Antarctica/Troll",

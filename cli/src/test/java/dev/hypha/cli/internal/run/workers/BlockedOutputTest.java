@@ -56,6 +56,7 @@ class BlockedOutputTest {
                     new Endpoint.Tcp("127.0.0.1", 0),
                     "127.0.0.1",
                     Duration.ofSeconds(1),
+                    Map.of(),
                     Map.of()));
             for (int heartbeats = 0; heartbeats < HEARTBEATS; ) {
                 Note note = assertDoesNotThrow(
