@@ -91,6 +91,7 @@
     <module>integrations/stream-protobuf</module>
     <module>integrations/stream-jdbc</module>
     <module>integrations/storage-s3</module>
+    <module>dependencies/resolver</module>
     <module>cli</module>
     <module>integrations/ledger-hiero</module>
     <module>samples/quickstart</module>
@@ -172,6 +173,7 @@
     <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.15.0</micrometer.version>
+    <mima.version>2.4.39</mima.version>
     <netty.version>4.2.18.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.65.0</opentelemetry.version>
@@ -563,7 +565,7 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <skippedModules>build-compiler,build-extension,build-junit,processor,testkit,testkit-support,fuzz,simulation,cli,quickstart,samples,system-tests,distribution,bench,compatibility,bom</skippedModules>
+            <skippedModules>build-compiler,build-extension,build-junit,processor,testkit,testkit-support,fuzz,simulation,resolver,cli,quickstart,samples,system-tests,distribution,bench,compatibility,bom</skippedModules>
             <excludePackageNames>*.internal:*.internal.*:dev.hypha.testkit.soak</excludePackageNames>
             <sourceFileExcludes>
               <!-- generated; ? so that Catalogue itself stays -->

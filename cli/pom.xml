@@ -255,6 +255,19 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- Only so that it is built first: it runs in a JVM of its own, and is on no class path of a node. -->
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>resolver</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

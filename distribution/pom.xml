@@ -236,6 +236,7 @@
                 <argument>..</argument>
                 <argument>target/hypha</argument>
                 <argument>target/licenses/libraries.tsv</argument>
+                <argument>../dependencies/resolver/target/licenses/libraries.tsv</argument>
               </arguments>
             </configuration>
           </execution>

@@ -41,6 +41,12 @@
       <directory>${project.basedir}/../tools/launcher</directory>
       <outputDirectory>lib/launcher</outputDirectory>
     </fileSet>
+    <!-- Below lib, where the class path of nodes and programs does not reach. -->
+    <fileSet>
+      <directory>${project.basedir}/../dependencies/resolver/target/lib</directory>
+      <outputDirectory>lib/resolver</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
     <!-- The billing sample looks for its next version beside its jar. -->
     <fileSet>
       <directory>${project.basedir}/../samples/target/upgraded</directory>
@@ -48,6 +54,12 @@
     </fileSet>
   </fileSets>
   <files>
+    <file>
+      <source>${project.basedir}/../dependencies/resolver/target/resolver-${project.version}.jar</source>
+      <outputDirectory>lib/resolver</outputDirectory>
+      <destName>dev.hypha.resolver-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
     <file>
       <source>src/archive-release.sh</source>
       <outputDirectory>lib/launcher</outputDirectory>

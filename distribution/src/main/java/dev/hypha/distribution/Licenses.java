@@ -11,6 +11,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -72,18 +74,21 @@ final class Licenses {
         }
     }
 
-    void write(Path list) throws IOException {
-        List<Library> libraries = Files.readAllLines(list).stream()
-                .filter(line -> !line.isBlank())
-                .map(Library::parse)
-                .toList();
-        List<String> jars;
-        try (Stream<Path> files = Files.list(home.resolve("lib"))) {
-            jars = files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.endsWith(".jar") && !name.startsWith("dev.hypha."))
-                    .sorted()
-                    .toList();
+    void write(Path... lists) throws IOException {
+        List<Library> libraries = new ArrayList<>();
+        for (Path list : lists) {
+            Files.readAllLines(list).stream()
+                    .filter(line -> !line.isBlank())
+                    .map(Library::parse)
+                    .forEach(libraries::add);
         }
+        Map<String, Path> paths = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(home.resolve("lib"))) {
+            files.forEach(file -> paths.put(String.valueOf(file.getFileName()), file));
+        }
+        List<String> jars = paths.keySet().stream()
+                .filter(name -> name.endsWith(".jar") && !name.startsWith("dev.hypha."))
+                .toList();
         // An add-on has no console.
         StringBuilder page = new StringBuilder(
                 Files.exists(folder.resolve("console.txt")) ? HEAD : HEAD.replaceFirst("The web console.*\n", ""));
@@ -91,8 +96,8 @@ final class Licenses {
             Library library = libraries.stream()
                     .filter(each -> each.isIn(jar))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalStateException(jar + " is in lib, but not in " + list));
-            page.append(row(jar, library));
+                    .orElseThrow(() -> new IllegalStateException(jar + " is in lib, but not in " + List.of(lists)));
+            page.append(row(jar, Objects.requireNonNull(paths.get(jar)), library));
         }
         headings.stream()
                 .filter(heading -> jars.stream().noneMatch(jar -> jar.startsWith(heading)))
@@ -106,10 +111,10 @@ final class Licenses {
         Files.writeString(home.resolve("NOTICE"), all, StandardOpenOption.APPEND);
     }
 
-    private String row(String jar, Library library) throws IOException {
+    private String row(String jar, Path file, Library library) throws IOException {
         List<String> more = new ArrayList<>();
         boolean hasForeignCode = false;
-        try (ZipFile zip = new ZipFile(home.resolve("lib").resolve(jar).toFile())) {
+        try (ZipFile zip = new ZipFile(file.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 hasForeignCode |= FOREIGN_CODE.matcher(entry.getName()).matches();
                 if (!entry.isDirectory() && LEGAL.matcher(entry.getName()).matches()) {

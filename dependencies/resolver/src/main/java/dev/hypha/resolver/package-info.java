@@ -1,0 +1,2 @@
+/// The program that downloads libraries for `hypha run`. It has no API.
+package dev.hypha.resolver;
