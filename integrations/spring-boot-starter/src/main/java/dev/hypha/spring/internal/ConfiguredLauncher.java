@@ -5,7 +5,10 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.cluster.ConfiguredRuntime;
 import dev.hypha.local.LocalRuntimeBuilder;
+import dev.hypha.spi.internal.Launcher;
 import dev.hypha.spring.HyphaCustomizer;
+import dev.hypha.spring.HyphaRuntime;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
 /// Starts the runtime that the properties describe.
@@ -15,6 +18,12 @@ public record ConfiguredLauncher(
     @Override
     public DistributedRuntime launch() {
         beans.checkProcessed();
+        if (Launcher.current().isPresent()) {
+            LoggerFactory.getLogger(HyphaRuntime.class)
+                    .warn(
+                            "the injected runtime does not use the workers of hypha run, which have no beans; if your"
+                                    + " functions need none, declare @Bean DistributedRuntime runtime() { return DistributedRuntime.open(); }");
+        }
         boolean held = hold.isHolding() && !settings.config().identity().client();
         DistributedRuntime runtime =
                 ConfiguredRuntime.start(settings.config(), this::local, node -> cluster(node, held));
