@@ -127,6 +127,55 @@ class ApplicationsTest {
                 "health/readiness: {\"status\":\"OUT_OF_SERVICE\"");
     }
 
+    private String hyphaRun(String program) throws Exception {
+        // With -Xshare, the launcher makes no cache of classes in the background.
+        return run(
+                project,
+                "XDG_CACHE_HOME=$PWD/.cache JDK_JAVA_OPTIONS=\"$JDK_JAVA_OPTIONS -Xshare:auto\" '" + Programs.HOME
+                        + "/bin/hypha' run --workers 1 " + program);
+    }
+
+    @Test
+    void hyphaRunBuildsTheStarterProjectAndResolvesALibraryWithTheArchivesResolver() throws Exception {
+        Fixtures.copy(Programs.HOME.resolve("samples/src/starter"), project);
+
+        assertHas(hyphaRun("--deps org.opentest4j:opentest4j:1.3.0 ."), "resolving opentest4j", "a book costs 42");
+        assertTrue(Files.exists(project.resolve("target/classes.hypha-class-path")));
+    }
+
+    @Test
+    @Tag("long")
+    void hyphaRunStartsASpringBootJarAndItsAdviceLeadsToTheWorkers() throws Exception {
+        Fixtures.copy(Path.of("src/test/applications/spring"), project);
+        Files.delete(project.resolve("src/main/java/shop/Shop.java"));
+        Files.copy(RunFixture.program("BootBatch.java"), project.resolve("src/main/java/shop/BootBatch.java"));
+        run(
+                project,
+                "mvn -B -q -Phypha -Dboot.version=4.2.0 -Dmaven.test.skip package -Dhypha.version="
+                        + MavenBundle.VERSION);
+
+        assertHas(
+                hyphaRun("target/shop-1.jar"),
+                "declare @Bean DistributedRuntime",
+                "on a worker: false, durable: false");
+        assertHas(hyphaRun("target/shop-1.jar --spring.profiles.active=advised"), "on a worker: true");
+    }
+
+    @Test
+    @Tag("long")
+    void theSampleExtractsTextsWithTika() throws Exception {
+        Path sample = Files.copy(Programs.HOME.resolve("samples/scripts/Texts.java"), project.resolve("Texts.java"));
+        Files.writeString(
+                Files.createDirectory(project.resolve("in")).resolve("a.html"), "<html><p>tea &amp; milk</html>");
+
+        hyphaRun("Texts.java in out");
+
+        assertEquals(
+                "tea & milk",
+                Files.readString(project.resolve("out/a.html.txt")).strip());
+        assertTrue(Files.readAllLines(sample).size() <= 30);
+    }
+
     @Test
     @Tag("long")
     void inKotlin() throws Exception {

@@ -51,7 +51,8 @@ class ProgramTest {
     }
 
     private Program read(Path... files) throws IOException {
-        return new ProgramReader(cache(), new PrintWriter(compiler)).read(List.of(files), List.of(), Optional.empty());
+        return new ProgramReader(cache(), new PrintWriter(compiler), Map.of())
+                .read(List.of(files), List.of(), List.of(), Optional.empty());
     }
 
     private Path write(String name, String text) throws IOException {
@@ -105,7 +106,12 @@ class ProgramTest {
         Path library = Files.copy(sources.jars().getFirst(), folder.resolve("library.jar"));
         write("thin/META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nMain-Class: shop.One\nClass-Path: library.jar\n");
         Path jar = Path.of(ClassJars.pack(folder.resolve("thin"), folder.resolve("thin.jar")));
-        assertEquals(List.of(jar, library), read(jar).jars());
+        List<Path> copies = read(jar).jars();
+        assertEquals(
+                List.of(jar.getFileName(), library.getFileName()),
+                copies.stream().map(Path::getFileName).toList());
+        assertEquals(-1, Files.mismatch(jar, copies.getFirst()));
+        assertEquals(-1, Files.mismatch(library, copies.getLast()));
         assertEquals("shop.One", MainMethod.of(read(jar)).type().getName());
     }
 

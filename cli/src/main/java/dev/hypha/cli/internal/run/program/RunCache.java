@@ -8,6 +8,7 @@ import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -16,9 +17,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/// The files that runs make on this machine: compiled programs, packed folders, and a Java for hosts. Each is in a
-/// folder with the hash of its inputs as the name, which is deleted after a month without use. Thread safe.
+/// The files that runs make on this machine: compiled programs, copies of jars, packed folders, and a Java for
+/// hosts. Each is in a folder with the hash of its inputs as the name, which is deleted after a month without use.
+/// Thread safe.
 public final class RunCache {
     private static final Duration KEPT = Duration.ofDays(30);
     private static final String WORK = "hypha-run";
@@ -90,6 +93,54 @@ public final class RunCache {
         return Files.setLastModifiedTime(folder, FileTime.from(Instant.now())).resolve(name);
     }
 
+    /// Like [#file], for what is large and changes often: a new version replaces those that no run uses any more.
+    ///
+    /// @param origin the jar or folder that it is made of
+    Path version(Path origin, String hash, String name, Maker maker) throws IOException {
+        Path versions = root.resolve(
+                Digest.of(UTF_8.encode(name + " of " + origin.toAbsolutePath().normalize())));
+        Path folder = versions.resolve(hash);
+        Files.write(work.resolve(hash), new byte[0]); // tells other runs that it is in use
+        if (!Files.exists(folder.resolve(name))) {
+            Path draft = newFolder().resolve(name);
+            maker.write(draft);
+            Files.createDirectories(folder);
+            try {
+                AtomicFiles.publish(draft, folder.resolve(name));
+            } catch (FileSystemException e) {
+                if (!Files.exists(folder.resolve(name))) { // else another run was faster
+                    throw e;
+                }
+            }
+            deleteVersionsWithoutRun(versions);
+        }
+        Files.setLastModifiedTime(versions, FileTime.from(Instant.now()));
+        return folder.resolve(name);
+    }
+
+    private void deleteVersionsWithoutRun(Path versions) throws IOException {
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(versions)) {
+            for (Path each : all) {
+                try (Stream<Path> others = Files.list(root)) {
+                    if (Stream.concat(Stream.of(work), others.filter(it -> NodeFolder.isTemporary(it, WORK)))
+                            .noneMatch(run -> Files.exists(run.resolve(each.getFileName())))) {
+                        NodeFolder.deleteTree(each);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Whether a file is one of the cache, which never changes.
+    boolean has(Path file) {
+        return file.normalize().startsWith(root.normalize());
+    }
+
+    /// Returns the SHA-256 of a file.
+    String hashOf(Path file) throws IOException {
+        return linesAbout(file, "hash", it -> List.of(Digest.of(it))).getFirst();
+    }
+
     /// Returns lines that depend only on a file's content, and reads that only once for all runs.
     ///
     /// @param name tells the readers of one file apart
@@ -116,7 +167,7 @@ public final class RunCache {
         }
         Path packed = newFolder().resolve("classes.jar");
         ClassJars.pack(entry.toRealPath(), packed);
-        return file(Digest.of(packed), "classes.jar", jar -> Files.move(packed, jar));
+        return version(entry, Digest.of(packed), "classes.jar", jar -> Files.move(packed, jar));
     }
 
     /// Creates a folder that lasts for this run.

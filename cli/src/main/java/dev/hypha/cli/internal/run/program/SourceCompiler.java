@@ -8,6 +8,8 @@ import dev.hypha.cli.internal.classpath.ClassPathEntry;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,12 +26,24 @@ record SourceCompiler(RunCache cache, PrintWriter output) {
                         libraries.stream(), ClassPathEntry.ofThisJvm().stream().map(ClassPathEntry::path))
                 .toList();
         String name = String.valueOf(sources.getFirst().getFileName()).replaceFirst("\\.java$", ".jar");
-        return cache.file(hashOf(sources, classPath), name, jar -> {
-            Path classes = cache.newFolder();
-            javac(sources, classPath, classes);
-            ClassJars.pack(classes, jar);
+        List<Path> withNeighbours = NeighbourSources.addTo(sources);
+        return cache.file(hashOf(withNeighbours, classPath), name, jar -> {
+            // Neighbours are found by their names alone, so they must not break a program that is whole without them.
+            Result result = javac(sources, classPath);
+            if (!result.succeeded() && withNeighbours.size() > sources.size()) {
+                result = javac(withNeighbours, classPath);
+            }
+            output.append(result.messages()).flush();
+            if (!result.succeeded()) {
+                throw LaunchException.ofProgram(
+                        "the program does not compile; correct it, or name its other .java files,"
+                                + " and its libraries with //DEPS or --class-path");
+            }
+            ClassJars.pack(result.classes(), jar);
         });
     }
+
+    private record Result(boolean succeeded, Path classes, String messages) {}
 
     /// Reading all of the class path would take longer than compiling, so its files count by their size and time.
     private static String hashOf(List<Path> sources, List<Path> classPath) throws IOException {
@@ -46,7 +60,8 @@ record SourceCompiler(RunCache cache, PrintWriter output) {
         return Digest.of(UTF_8.encode(inputs.toString()));
     }
 
-    private void javac(List<Path> sources, List<Path> classPath, Path classes) throws IOException {
+    private Result javac(List<Path> sources, List<Path> classPath) throws IOException {
+        Path classes = cache.newFolder();
         ToolProvider javac = ToolProvider.findFirst("javac")
                 .orElseThrow(() -> LaunchException.ofProgram("the Java in " + System.getProperty("java.home")
                         + " has no compiler; set JAVA_HOME to a JDK, or run a jar"));
@@ -55,11 +70,23 @@ record SourceCompiler(RunCache cache, PrintWriter output) {
         arguments.addAll(
                 List.of("-d", classes.toString(), "-s", cache.newFolder().toString()));
         sources.forEach(each -> arguments.add(each.toString()));
-        int exitCode = javac.run(output, output, arguments.toArray(String[]::new));
-        output.flush();
-        if (exitCode != 0) {
-            throw LaunchException.ofProgram(
-                    "the program does not compile; correct it, or name its other .java files and its --class-path");
-        }
+        arguments.addAll(previewOptions());
+        StringWriter messages = new StringWriter();
+        PrintWriter writer = new PrintWriter(messages);
+        int exitCode = javac.run(writer, writer, arguments.toArray(String[]::new));
+        return new Result(exitCode == 0, classes, messages.toString());
+    }
+
+    /// They are no part of the hash: asking for them is slow, and they change only what does not compile without them.
+    private static List<String> previewOptions() {
+        String own = System.getenv().getOrDefault("JDK_JAVAC_OPTIONS", "");
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().contains("--enable-preview")
+                        && !own.contains("--release")
+                        && !own.contains("-source")
+                ? List.of(
+                        "--enable-preview",
+                        "--source",
+                        Integer.toString(Runtime.version().feature()))
+                : List.of();
     }
 }

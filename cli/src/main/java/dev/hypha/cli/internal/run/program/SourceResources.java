@@ -1,0 +1,111 @@
+package dev.hypha.cli.internal.run.program;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.blobs.internal.transfer.Digest;
+import dev.hypha.cli.internal.classpath.ClassJars;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Adds the other files of a folder of sources to its jar. Such a folder often holds a batch's data and the keys of a
+/// cluster too, which must not travel.
+record SourceResources(RunCache cache, PrintWriter warnings) {
+    private static final long BYTES_MAX = 10_000_000;
+
+    /// What a small file counts for, so that their number is limited too.
+    private static final long FILE_BYTES_MIN = 4_000;
+
+    private static final Pattern NO_RESOURCE =
+            Pattern.compile("\\..*|.*\\.(java|class|jar|key|pem)|MANIFEST\\.MF|hypha\\.(ya?ml|properties)");
+
+    /// A file or a folder at the top, which is taken whole or not at all.
+    private record Part(Path top, List<Path> files, long bytes) {}
+
+    Path addTo(Path jar, Path sources) throws IOException {
+        Path standard = sources.resolve("src/main/resources");
+        Path folder =
+                Files.isDirectory(standard) || Files.isDirectory(standard.resolveSibling("java")) ? standard : sources;
+        List<Path> files = choose(folder);
+        if (files.isEmpty()) {
+            return jar;
+        }
+        StringBuilder inputs = new StringBuilder(jar.toString());
+        for (Path each : files) {
+            inputs.append('\n').append(folder.relativize(each)).append(' ').append(Digest.of(each));
+        }
+        return cache.version(
+                sources, Digest.of(UTF_8.encode(inputs.toString())), String.valueOf(jar.getFileName()), made -> {
+                    try (FileSystem content = FileSystems.newFileSystem(
+                            Files.copy(jar, cache.newFolder().resolve("all.jar")))) {
+                        for (Path each : files) {
+                            Path entry = content.getPath("/" + folder.relativize(each));
+                            if (!Files.exists(entry)) { // else an earlier compilation has left it in the folder
+                                Files.createDirectories(Objects.requireNonNull(entry.getParent()));
+                                Files.copy(each, entry);
+                            }
+                        }
+                        ClassJars.pack(content.getPath("/"), made);
+                    }
+                });
+    }
+
+    private List<Path> choose(Path folder) {
+        List<Part> parts = new ArrayList<>();
+        for (Path top : candidatesIn(folder)) {
+            List<Path> files = new ArrayList<>();
+            parts.add(new Part(top, files, collect(top, files)));
+        }
+        parts.sort(Comparator.comparingLong(Part::bytes));
+        List<Path> chosen = new ArrayList<>();
+        List<Path> leftOut = new ArrayList<>();
+        long bytes = 0;
+        for (Part each : parts) {
+            bytes += each.bytes();
+            if (bytes <= BYTES_MAX) {
+                chosen.addAll(each.files());
+            } else {
+                leftOut.add(each.top());
+            }
+        }
+        if (!leftOut.isEmpty()) {
+            warnings.println("hypha: the resources of a folder of sources may have " + BYTES_MAX / 1_000_000
+                    + " MB, so they lack " + leftOut.getLast()
+                    + (leftOut.size() > 1 ? " and " + (leftOut.size() - 1) + " more" : "")
+                    + "; if the program needs all, add --class-path " + folder);
+        }
+        return chosen;
+    }
+
+    /// Returns the bytes, and stops when they are too many.
+    private long collect(Path path, List<Path> files) {
+        if (Files.isRegularFile(path)) {
+            files.add(path);
+            return Math.max(FILE_BYTES_MIN, path.toFile().length());
+        }
+        long bytes = 0;
+        for (Iterator<Path> all = candidatesIn(path).iterator(); all.hasNext() && bytes <= BYTES_MAX; ) {
+            bytes += collect(all.next(), files);
+        }
+        return bytes;
+    }
+
+    private List<Path> candidatesIn(Path folder) {
+        return Stream.of(Objects.requireNonNullElse(folder.toFile().list(), new String[0]))
+                .filter(NO_RESOURCE.asMatchPredicate().negate())
+                .sorted()
+                .map(folder::resolve)
+                .filter(each -> Files.isReadable(each) && !cache.has(each.toAbsolutePath()))
+                .toList();
+    }
+}
