@@ -25,6 +25,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -51,17 +52,11 @@ final class RunCommand extends Subcommand {
             paramLabel = "PROGRAM",
             hideParamSyntax = true,
             description =
-                    "One or more .java files, a jar, or a folder of classes or sources. All that follows goes to the program.")
+                    "One or more .java files, a jar, a Maven project, or a folder of classes or sources. All that follows goes to the program.")
     private List<String> words = List.of();
 
-    @Option(
-            names = "--class-path",
-            paramLabel = "JARS",
-            description = "The program's libraries, as in a Java class path.")
-    private List<String> classPath = List.of();
-
-    @Option(names = "--main", paramLabel = "CLASS", description = "The class to run, if several have a main method.")
-    private @Nullable String mainClass;
+    @Mixin
+    private ProgramOptions programOptions = new ProgramOptions();
 
     @Option(
             names = "-D",
@@ -100,8 +95,9 @@ final class RunCommand extends Subcommand {
                     RunCache.open(surroundings().environment(), surroundings().clock());
             Workers workers = chooseWorkers(cache, messages);
             ProgramWords given = ProgramWords.split(words);
-            Program program =
-                    new ProgramReader(cache, err()).read(given.files(), classPath, Optional.ofNullable(mainClass));
+            Program program = programOptions.read(
+                    given.files(),
+                    new ProgramReader(cache, err(), surroundings().environment()));
             RunDescription run = RunDescription.of(program, enter(program, messages), forWorkers);
             return new Run(
                             run,
