@@ -42,12 +42,19 @@ usage_run() {
     cat <<'END_OF_TEXT'
 Usage: hypha run [OPTIONS] PROGRAM [ARGUMENTS...]
 Runs a program with workers on this machine, on SSH hosts, or in a cluster.
-      PROGRAM                One or more .java files, a jar, or a folder of
-                               classes or sources. All that follows goes to the
-                               program.
+      PROGRAM                One or more .java files, a jar, a Maven project,
+                               or a folder of classes or sources. All that
+                               follows goes to the program.
   -h, --help                 Show this help and exit.
       --class-path=JARS      The program's libraries, as in a Java class path.
+      --deps=LIBRARIES       Libraries from Maven repositories, each as GROUP:
+                               ARTIFACT:VERSION, with commas between them.
       --main=CLASS           The class to run, if several have a main method.
+  -D=NAME=VALUE              A system property for the program and its workers;
+                               repeat for more.
+      --keep-results         Use remembered results although code or settings
+                               have changed.
+      --report=FILE          List each call in this file, as JSON Lines.
       --console              Serve the web console while the program runs.
 
 Workers that start and end with the program:
@@ -61,6 +68,11 @@ Workers that start and end with the program:
                                for more.
       --setting=NAME=VALUE   A setting for the program's NodeSetups; repeat for
                                more.
+      --env=NAME             Send a variable of this shell to the hosts; repeat
+                               for more.
+      --workdir=DIR          The folder on each host in which functions run
+                               (default: the home).
+      --host-defaults        Let hosts keep their own time zone and locale.
 
 Or a cluster that runs already:
       --deploy-key=FILE      A key of 'hypha unit keygen' that its workers
