@@ -4,7 +4,6 @@ import dev.hypha.security.PeerEvidence;
 import dev.hypha.transport.CloseReason;
 import hypha.shaded.io.netty.buffer.ByteBuf;
 import hypha.shaded.io.netty.buffer.Unpooled;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -12,8 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// Until [#keepBytes], it only passes everything on, and ends with its first socket. Used by the event loop, unless
 /// [Link] says otherwise.
 final class ResumingLink implements Link {
-    /// Only control frames exceed the limit of kept bytes. A peer that lets them go this far never acknowledges.
-    private static final int OVERFLOW_FACTOR = 4;
 
     /// The connection.
     interface Owner extends LinkReader {
@@ -44,32 +39,23 @@ final class ResumingLink implements Link {
     /// The first socket, whose event loop serves all later ones.
     private final SocketLink home;
     private final Owner owner;
-    private final long keptMax;
+    private final WrittenBytes written;
     private final Queue<ByteBuf> replay = new ArrayDeque<>();
     /// The ages of the repeated bytes that are still to come.
     private final Queue<ResumePoint.Age> ages = new ArrayDeque<>();
     private @Nullable Socket socket;
-    private volatile @Nullable KeptBytes kept;
     private @Nullable Listener listener;
     private @Nullable Runnable whenDrained;
     private @Nullable PeerEvidence evidence;
-    private long handshakeBytes;
     private long resumedNanos;
 
-    /// Orders direct writes with acknowledgements, and with the end of the first socket.
-    private final Lock directWrite = new ReentrantLock();
-
-    /// Whether the first socket is still in use; only that takes direct writes.
-    private volatile boolean isAtHome = true;
-
     private volatile boolean flows = true;
-    private volatile boolean full;
     private volatile boolean closed;
 
     ResumingLink(SocketLink first, Owner owner, long keptMax) {
         this.home = first;
         this.owner = owner;
-        this.keptMax = keptMax;
+        this.written = new WrittenBytes(first, keptMax);
         this.socket = new Socket(first, null, false);
     }
 
@@ -82,20 +68,11 @@ final class ResumingLink implements Link {
     void keepBytes(Listener breaks) {
         listener = breaks;
         evidence = home.evidence();
-        kept = new KeptBytes(handshakeBytes);
+        written.beginToKeep();
     }
 
     void acknowledged(long count) {
-        KeptBytes bytes = kept;
-        if (bytes != null) {
-            directWrite.lock();
-            try {
-                bytes.acknowledge(count);
-                full = bytes.size() >= keptMax; // the end of this read lets the writer look
-            } finally {
-                directWrite.unlock();
-            }
-        }
+        written.acknowledged(count);
     }
 
     /// For how long the bytes that are being read have waited because of a break.
@@ -145,18 +122,8 @@ final class ResumingLink implements Link {
         }
     }
 
-    private void leaveHome() {
-        directWrite.lock();
-        try {
-            isAtHome = false;
-            home.release(); // its second descriptor would keep a closed socket open
-        } finally {
-            directWrite.unlock();
-        }
-    }
-
     private void detach() {
-        leaveHome();
+        written.leaveHome();
         Socket old = socket;
         socket = null;
         flows = false;
@@ -182,7 +149,7 @@ final class ResumingLink implements Link {
     private void end(@Nullable Throwable cause) {
         closed = true;
         detach();
-        Optional.ofNullable(kept).ifPresent(KeptBytes::release);
+        Optional.ofNullable(written.kept()).ifPresent(KeptBytes::release);
         owner.closed(cause);
     }
 
@@ -250,14 +217,14 @@ final class ResumingLink implements Link {
         }
 
         void sendPoint() {
-            KeptBytes bytes = Objects.requireNonNull(kept);
+            KeptBytes bytes = Objects.requireNonNull(written.kept());
             link.write(new ResumePoint(owner.bytesReceived(), bytes.ages(System.nanoTime())).encode());
             var _ = link.flush(() -> {});
         }
 
         private void resume(ResumePoint peer) {
             point = null;
-            Objects.requireNonNull(kept).replay(peer.received(), replay::add);
+            Objects.requireNonNull(written.kept()).replay(peer.received(), replay::add);
             acknowledged(peer.received());
             ages.clear();
             ages.addAll(peer.ages());
@@ -308,7 +275,9 @@ final class ResumingLink implements Link {
             if (!equals(socket)) {
                 return;
             }
-            if (kept == null || closed || cause instanceof Error) { // an error may have left a frame half handled
+            if (written.kept() == null
+                    || closed
+                    || cause instanceof Error) { // an error may have left a frame half handled
                 end(cause);
             } else {
                 dropSocket(Causes.ofBreak(cause));
@@ -320,15 +289,8 @@ final class ResumingLink implements Link {
 
     @Override
     public void write(ByteBuf bytes) {
-        KeptBytes keeping = kept;
-        if (keeping == null) {
-            handshakeBytes += bytes.readableBytes();
-        } else if (!closed) {
-            keeping.add(bytes, System.nanoTime());
-            full = keeping.size() >= keptMax;
-            if (keeping.size() > OVERFLOW_FACTOR * keptMax) {
-                close();
-            }
+        if (!closed && !written.add(bytes)) {
+            close();
         }
         if (socket != null && flows) {
             socket.link.write(bytes);
@@ -360,7 +322,7 @@ final class ResumingLink implements Link {
 
     @Override
     public boolean isFull() {
-        return full;
+        return written.isFull();
     }
 
     @Override
@@ -369,39 +331,27 @@ final class ResumingLink implements Link {
         try {
             execute(() -> end(null));
         } catch (RejectedExecutionException e) {
-            home.close();
+            if (inEventLoop()) { // its last tasks; between two sockets, nothing else would report the end
+                end(null);
+            } else {
+                home.close();
+            }
         }
     }
 
     @Override
     public boolean canWriteNow() {
-        return isAtHome && !full && home.canWriteNow();
+        return written.canWriteNow();
     }
 
     @Override
     public int writeNow(ByteBuffer bytes, int from, int to) {
-        // A virtual thread that waits may lose its carrier to a function, and would keep the right to write so long.
-        if (!directWrite.tryLock()) {
-            return 0;
-        }
-        try {
-            int taken = isAtHome ? home.writeNow(bytes, from, to) : 0;
-            KeptBytes keeping = kept;
-            if (keeping != null && taken > 0) {
-                keeping.addCopy(bytes, from, taken, System.nanoTime());
-                full = keeping.size() >= keptMax;
-            }
-            return taken;
-        } catch (IOException e) {
-            return 0; // the event loop takes over, and finds the break
-        } finally {
-            directWrite.unlock();
-        }
+        return written.writeNow(bytes, from, to);
     }
 
     @Override
     public void release() {
-        leaveHome();
+        written.leaveHome();
     }
 
     @Override

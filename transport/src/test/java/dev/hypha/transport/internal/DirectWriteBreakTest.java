@@ -1,6 +1,7 @@
 package dev.hypha.transport.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.security.PeerEvidence;
 import dev.hypha.testkit.internal.Await;
@@ -16,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,8 @@ class DirectWriteBreakTest {
             new BatchWriter(BufferPool.SHARED, new BatchWriterTest.NoValues(), OPTIONS.chunkBytes());
     private final WriteQueue writes = new WriteQueue(link, writer, new SendCredit(), OPTIONS, new Traffic(), () -> {});
     private boolean isOnLoop;
+    private boolean takesTasks = true;
+    private boolean hasEnded;
 
     @BeforeEach
     void writePartOfAFrame() {
@@ -76,6 +80,14 @@ class DirectWriteBreakTest {
         link.dropSocket(RESET);
     }
 
+    @Test
+    void theLastTaskOfAnEventLoopEndsALinkWithoutASocket() {
+        link.dropSocket(RESET);
+        takesTasks = false;
+        link.close();
+        assertTrue(hasEnded);
+    }
+
     private ResumePoint connectAgain() {
         link.continueOn(second, true, Duration.ofHours(1), () -> true);
         return new ResumePoint.Reader().read(second.sent);
@@ -106,6 +118,9 @@ class DirectWriteBreakTest {
 
         @Override
         public void execute(Runnable task) {
+            if (!takesTasks) {
+                throw new RejectedExecutionException();
+            }
             tasks.add(task);
         }
 
@@ -186,7 +201,9 @@ class DirectWriteBreakTest {
         public void receive(ByteBuf bytes) {}
 
         @Override
-        public void closed(Throwable cause) {}
+        public void closed(Throwable cause) {
+            hasEnded = true;
+        }
 
         @Override
         public void socketLost(CloseReason why) {}
