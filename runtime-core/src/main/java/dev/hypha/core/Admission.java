@@ -57,7 +57,9 @@ final class Admission implements ExecutionHost.Admitter {
     /// Admits a call that this node has spawned. The spawning thread waits while the queue is full.
     void admitOwn(Execution execution) {
         Entry entry = admit(execution);
-        while (entry == Entry.FULL && execution.demands().resources().isEmpty()) {
+        for (boolean isRepeated = false;
+                entry == Entry.FULL && execution.demands().resources().isEmpty();
+                isRepeated = true) {
             if (execution.isStopping()) {
                 Endings.fail(execution, Stops.failure(execution, false));
                 return;
@@ -66,7 +68,7 @@ final class Admission implements ExecutionHost.Admitter {
                 Thread.startVirtualThread(() -> admitOwn(execution));
                 return;
             }
-            entry = admitWhenThereIsRoom(execution);
+            entry = admitWhenThereIsRoom(execution, isRepeated);
         }
         goOn(execution, entry);
     }
@@ -93,12 +95,12 @@ final class Admission implements ExecutionHost.Admitter {
 
     /// Waits for room in the queue. This slows down a program that spawns calls faster than the node runs them.
     /// An interrupt does not end the wait, but is kept for later code.
-    private Entry admitWhenThereIsRoom(Execution execution) {
+    private Entry admitWhenThereIsRoom(Execution execution, boolean isRepeated) {
         @Nullable Execution running = Execution.currentOrNull();
         if (running != null) {
             running.blocked();
         }
-        boolean interrupted = queue.awaitRoom(execution);
+        boolean interrupted = queue.awaitRoom(execution, isRepeated);
         Entry entry = admit(execution); // first, as the lent slot may be the only room
         if (running != null) {
             running.unblocked();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class NodeQueue implements ExecutionHost.Grants {
     /// A slot can become free without a change of the queue, so [#awaitRoom] also looks by itself.
     private static final long ROOM_LOOK_MILLIS = 10;
+
+    private static final long REPEAT_PAUSE_NANOS = 1_000_000;
 
     /// What has become of a call that was to enter.
     enum Entry {
@@ -178,8 +181,13 @@ final class NodeQueue implements ExecutionHost.Grants {
     }
 
     /// Waits until the queue has room, or the call must stop. Returns whether the thread was interrupted.
-    boolean awaitRoom(Execution call) {
-        boolean interrupted = false;
+    ///
+    /// @param isRepeated whether the last room was none for this call, as when others have declared all processors
+    boolean awaitRoom(Execution call, boolean isRepeated) {
+        boolean interrupted = Thread.interrupted();
+        if (isRepeated) {
+            LockSupport.parkNanos(REPEAT_PAUSE_NANOS);
+        }
         synchronized (room) {
             someoneWaitsForRoom = true;
             while (read(CallQueue::isFull) && !call.isStopping()) {

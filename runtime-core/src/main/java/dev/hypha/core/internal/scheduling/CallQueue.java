@@ -300,7 +300,7 @@ public final class CallQueue<C> {
         return lines.size() == 0 && granted.isEmpty() && processors.isIdle() && limits.isIdle() && offers.isEmpty();
     }
 
-    /// Whether a new call without resources would be rejected.
+    /// Whether each new call without resources would be rejected.
     public boolean isFull() {
         return waitingLike(false) - length >= slots.free();
     }
