@@ -47,7 +47,7 @@ final class CalleeSession implements FrameHandler {
 
     private final ChannelInlets inlets;
     private final OrphanedCalls orphans;
-    private final SentFailures sentFailures = new SentFailures();
+    private final SentFailures sentFailures;
     private final CallNews news = new CallNews();
     private final IdRing<RemoteExecution> calls = new IdRing<>();
     private final IncomingCalls incoming;
@@ -79,6 +79,7 @@ final class CalleeSession implements FrameHandler {
             voting.dialledBy(connection);
         }
         this.interruption = new LinkBreak(node, connection, false, () -> {});
+        this.sentFailures = new SentFailures(interruption::connectedNanos);
         this.incoming = new IncomingCalls(node, this, callers, calls);
     }
 
@@ -335,11 +336,13 @@ final class CalleeSession implements FrameHandler {
         forgetIfOver();
         inlets.onClosed(reason);
 
+        // This side sends all outcomes before it closes, if it has a socket.
+        boolean hasDelivered = reason.kind() == CloseReason.Kind.LOCAL && !interruption.isInterrupted();
         if (interruption.closed(reason) && !node.status().isClosed()) {
             orphans.callerDead(false);
         }
         orphans.closed(reason);
-        if (reason.kind() != CloseReason.Kind.LOCAL) { // this side sends all outcomes before it closes
+        if (!hasDelivered) {
             ErrorGuard.untilMemory(sentFailures::warn);
         }
         leaveCalls();

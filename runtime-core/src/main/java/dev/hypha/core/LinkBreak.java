@@ -35,6 +35,7 @@ final class LinkBreak {
     private volatile boolean hasResumed;
     private volatile boolean isClosed;
     private boolean isDeclaredDead;
+    private long interruptedNanos;
 
     /// @param isCaller whether calls of this node wait, which is worth a warning
     LinkBreak(NodeBase node, Connection connection, boolean isCaller, Runnable whenAbsenceChanges) {
@@ -59,9 +60,8 @@ final class LinkBreak {
     void resumed() {
         log("the connection of " + node.id() + " to " + peer() + " has resumed after "
                 + String.format(Locale.ROOT, "%.1f s", sinceChange().toMillis() / 1e3));
-        changedNanos = System.nanoTime();
         hasResumed = true;
-        isInterrupted = false;
+        endInterruption();
         isDeclaredDead = false;
         if (isAbsent) {
             isAbsent = false;
@@ -69,6 +69,19 @@ final class LinkBreak {
             node.services().setReachable(connection, true);
             whenAbsenceChanges.run();
         }
+    }
+
+    private synchronized void endInterruption() {
+        if (isInterrupted) {
+            interruptedNanos += sinceChange().toNanos();
+            changedNanos = System.nanoTime();
+            isInterrupted = false;
+        }
+    }
+
+    /// A clock that stands still while the connection is interrupted.
+    synchronized long connectedNanos() {
+        return (isInterrupted ? changedNanos : System.nanoTime()) - interruptedNanos;
     }
 
     private void log(String line) {
@@ -123,7 +136,7 @@ final class LinkBreak {
             log("the connection of " + node.id() + " to " + peer() + " has ended: " + why.message());
         }
         isClosed = true;
-        isInterrupted = false;
+        endInterruption();
         return isDeclaredDead;
     }
 

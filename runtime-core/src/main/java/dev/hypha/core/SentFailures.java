@@ -5,6 +5,7 @@ import dev.hypha.core.internal.frames.ThrownFields;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /// The failed detached calls whose outcomes a callee has just sent. Nothing acknowledges an outcome, and a caller that
 /// leaves or dies at that moment never reads it, so the callee logs these failures too if the connection ends soon.
@@ -20,10 +21,16 @@ final class SentFailures {
     private record Sent(RemoteExecution call, Failure why, long atNanos) {}
 
     private final Deque<Sent> sent = new ArrayDeque<>();
+    private final LongSupplier clock;
+
+    /// @param clock nanoseconds in which outcomes could travel
+    SentFailures(LongSupplier clock) {
+        this.clock = clock;
+    }
 
     synchronized void add(RemoteExecution call, Failure why) {
         forgetOld();
-        sent.addLast(new Sent(call, ThrownFields.without(why), System.nanoTime()));
+        sent.addLast(new Sent(call, ThrownFields.without(why), clock.getAsLong()));
     }
 
     /// Logs the recent failures, because the connection has ended.
@@ -32,7 +39,7 @@ final class SentFailures {
         for (Sent each : sent) {
             if (each.why().mayHaveRun()) {
                 each.call().warnIfDetached(each.why());
-            } else if (System.nanoTime() - each.atNanos() < RETURNED_NANOS) {
+            } else if (clock.getAsLong() - each.atNanos() < RETURNED_NANOS) {
                 each.call()
                         .warnIfDetached(new Failure.NotStarted(
                                 "it was handed back just before the connection ended, and its caller may have placed it again ("
@@ -43,7 +50,7 @@ final class SentFailures {
     }
 
     private void forgetOld() {
-        long now = System.nanoTime();
+        long now = clock.getAsLong();
         while (!sent.isEmpty()
                 && (sent.size() > KEPT_MAX || now - sent.getFirst().atNanos() > KEPT_NANOS)) {
             sent.removeFirst();
