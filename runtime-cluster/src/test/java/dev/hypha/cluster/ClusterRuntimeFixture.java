@@ -23,9 +23,10 @@ import java.util.function.UnaryOperator;
 
 /// Several cluster nodes in one JVM for the contract suites: workers that know each other, and a client.
 final class ClusterRuntimeFixture implements ClusterFixture {
-    /// Nodes connect ten times as fast as by default, but do not declare each other dead earlier.
+    /// Nodes connect ten times as fast as by default, but do not declare each other dead earlier. Their probes are
+    /// patient, because a worker that is suspected on a busy machine gets no calls.
     private static final MembershipOptions TIMES =
-            new MembershipOptions(100, 40, 3, 40, 3, 6_000, 3, 3, 3_000, 100, 3_600_000, 16 * 1024);
+            new MembershipOptions(1_500, 700, 3, 40, 3, 6_000, 3, 3, 3_000, 100, 3_600_000, 16 * 1024);
 
     private final Map<NodeId, ClusterRuntime> workers = new LinkedHashMap<>();
     private final ClusterRuntime caller;
