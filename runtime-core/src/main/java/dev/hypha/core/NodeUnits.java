@@ -11,6 +11,7 @@ import dev.hypha.core.internal.remember.Surroundings;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.NodeSetup;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.internal.Launcher;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,13 @@ final class NodeUnits {
             remembering = new Remembering(
                     this::codecOf,
                     function -> new Surroundings(
-                            of(function).catalogues(), settingsOf(of(function)), setupClasses, bindings));
+                            of(function).catalogues(),
+                            settingsOf(of(function)),
+                            setupClasses,
+                            bindings,
+                            Launcher.current()
+                                    .filter(it -> it.hasOpened(node.id()))
+                                    .isEmpty()));
         }
         return remembering;
     }

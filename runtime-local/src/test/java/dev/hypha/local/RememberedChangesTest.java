@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What `remember` does when the code or its conditions change. Each runtime stands for one run of a program.
 @Isolated("changes the default zone and locale, and properties")
@@ -38,6 +39,15 @@ class RememberedChangesTest {
                 static final List<String> NAMES = new ArrayList<>();
                 static final Map<String, String> CACHE = new HashMap<>();
                 static String stage;
+                static class Parsed { int tax; final List<String> names = new ArrayList<>(); void parse(String text) { tax = text.length(); } }
+                enum Single { ONE; int tax; }
+                interface Held {
+                    Parsed PARSED = new Parsed();
+                    Map<String, Integer> RATES = new HashMap<>(), BEHIND = new HashMap<>(), LOCAL = new HashMap<>();
+                }
+                @F static String joined(String key) { return System.getProperty("shop." + key); }
+                static Map<String, Integer> behind() { return Held.BEHIND; }
+                @F static String held() { return "" + Held.PARSED.tax + Held.PARSED.names + Single.ONE.tax + Held.RATES + Held.BEHIND + Held.LOCAL; }
                 record Till(String currency, IntSupplier tax) { @F String sum() { return currency + tax.getAsInt(); } }
                 @WireType record Note() { public String toString() { return "19"; } }
 
@@ -54,12 +64,20 @@ class RememberedChangesTest {
                     switch (words[0]) {
                         case "fields" -> { stage = words[1]; NAMES.add(words[2]); OPTIONS.mode = words[3]; }
                         case "till" -> runtime.bind(Till.class, new Till(words[1], () -> 19));
+                        case "parsed" -> Held.PARSED.parse(words[1]);
+                        case "nested" -> Held.PARSED.names.add(words[1]);
+                        case "enum" -> Single.ONE.tax = words[1].length();
+                        case "choice" -> Held.RATES.put("tax", words[1].length() > 1 ? 7 : 19);
+                        case "getter" -> behind().put(words[1], 1);
+                        case "local" -> { var map = Held.LOCAL; map.put(words[1], 1); }
                         case "setting" -> runtime.setting("password", words[1]);
                         case "setup" -> runtime.setup(node -> node.label("tax", "19"));
                     }
                     return switch (words[0]) {
                         case "fields" -> JobCalls.fields();
                         case "till" -> Job_TillCalls.sum();
+                        case "parsed", "nested", "enum", "choice", "getter", "local" -> JobCalls.held();
+                        case "joined" -> { System.setProperty("shop.stage", words[1]); yield JobCalls.joined("stage"); }
                         case "show" -> JobCalls.show(new Note());
                         case "tax" -> JobCalls.tax();
                         default -> JobCalls.property();
@@ -148,6 +166,14 @@ class RememberedChangesTest {
         assertEquals("a[a]a!", run(edited, "fields a a a"));
         assertEquals("a19", run(first, "till a"));
         assertEquals("b19", run(first, "till b"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"parsed", "nested", "enum", "choice", "getter", "local", "joined"})
+    void aValueCountsHoweverTheProgramSetsIt(String way) throws Exception {
+        String before = run(first, way + " a");
+        assertFalse(run(first, way + " bb").startsWith(before));
+        assertEquals(before + "!", run(first, way + " a"));
     }
 
     @Test

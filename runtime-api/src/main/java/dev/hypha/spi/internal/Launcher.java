@@ -2,6 +2,7 @@ package dev.hypha.spi.internal;
 
 import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeId;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,4 +34,10 @@ public abstract class Launcher {
 
     /// Counts a result that a scope has taken from an earlier run.
     public abstract void countRemembered(Call<?> call);
+
+    /// Whether workers have a variable of this process.
+    public abstract boolean sendsVariable(String name);
+
+    /// Whether a node is a client of [#open], and not a runtime that the program has built itself.
+    public abstract boolean hasOpened(NodeId node);
 }

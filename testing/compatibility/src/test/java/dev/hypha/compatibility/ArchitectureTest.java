@@ -60,7 +60,7 @@ class ArchitectureTest {
             blobs.internal.ValueFiles: processes
             blobs.internal.transfer.Workers: processes
             # A run warns of what functions read, with the analysis that remembered results have.
-            core.internal.reach.StateReads: cli
+            core.internal.reach: cli
             # Operators see the children, and programs do not.
             processes.internal.node: cli processes-console
 

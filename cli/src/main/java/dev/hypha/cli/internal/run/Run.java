@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.run;
 
 import dev.hypha.Call;
+import dev.hypha.NodeId;
 import dev.hypha.cli.internal.run.check.UnsentState;
 import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.program.MainMethod;
@@ -17,14 +18,18 @@ import dev.hypha.console.Console;
 import dev.hypha.console.Tokens;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.spi.internal.JvmDefaults;
 import dev.hypha.spi.internal.Launcher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// One run: starts the workers, runs the program, and cleans up when the JVM ends.
@@ -37,6 +42,8 @@ final class Run extends Launcher {
     private final Summary summary = new Summary();
     private final Optional<CallReport> report;
     private final List<RuntimeListener> listeners = new ArrayList<>(List.of(summary));
+    private final Set<NodeId> clients = ConcurrentHashMap.newKeySet();
+    private final String defaultsAtStart = JvmDefaults.text();
     private volatile boolean wasOpened;
     private volatile boolean hasReturned;
 
@@ -45,12 +52,7 @@ final class Run extends Launcher {
         this.program = description.program();
         this.report = report;
         report.ifPresent(listeners::add);
-        listeners.add(new UnsentState(
-                program.jars(),
-                cache,
-                name -> !workers.areOnThisMachine()
-                        && !description.workers().variables().containsKey(name),
-                messages));
+        listeners.add(new UnsentState(program.jars(), cache, name -> !sendsVariable(name), messages));
         this.workers = workers;
         this.messages = messages;
     }
@@ -82,7 +84,9 @@ final class Run extends Launcher {
         @Nullable ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(program.classes());
         try {
-            return workers.connect(program, listeners);
+            ClusterRuntime client = workers.connect(program, listeners);
+            clients.add(client.self().id());
+            return client;
         } finally {
             thread.setContextClassLoader(before);
         }
@@ -96,7 +100,21 @@ final class Run extends Launcher {
 
     @Override
     public Map<String, String> conditions() {
-        return description.conditions();
+        Map<String, String> conditions = new HashMap<>(workers.conditions(description));
+        if (!JvmDefaults.text().equals(defaultsAtStart)) {
+            conditions.put("zone and locale of the workers", defaultsAtStart);
+        }
+        return conditions;
+    }
+
+    @Override
+    public boolean hasOpened(NodeId node) {
+        return clients.contains(node);
+    }
+
+    @Override
+    public boolean sendsVariable(String name) {
+        return workers.areOnThisMachine() || description.workers().variables().containsKey(name);
     }
 
     /// Its one user has the rights of the run, so the workers' policy alone decides.

@@ -147,4 +147,25 @@ class ProgramFilesTest extends ProgramFixture {
         Fixtures.unpack(archive, folder.resolve("unpacked"));
         assertEquals("7", resource(read(folder.resolve("unpacked")), "tax"));
     }
+
+    @Test
+    void whatABatchWritesBesideItsSourcesRunsNoCallAgain() throws Exception {
+        Path sources = write("job/Job.java", """
+                class Job {
+                    @dev.hypha.annotations.DistributedFunction(idempotent = true) static String name() { return "log.txt"; }
+                    void main(String[] given) throws Exception {
+                        Thread.currentThread().setContextClassLoader(Job.class.getClassLoader());
+                        try (var runtime = dev.hypha.local.LocalRuntime.start();
+                                var scope = runtime.<String>scope().remember(java.nio.file.Path.of(given[0]))) {
+                            scope.spawn(JobCalls.name()).join();
+                            if (scope.remembered() != Long.parseLong(given[1])) throw new AssertionError();
+                        }
+                    }
+                }""").getParent();
+        for (String remembered : List.of("0", "1")) {
+            assertTrue(MainMethod.of(read(sources))
+                    .run(List.of(sources.resolve("done").toString(), remembered)));
+            write("job/log.txt", "done");
+        }
+    }
 }

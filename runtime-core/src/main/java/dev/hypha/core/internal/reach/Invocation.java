@@ -6,21 +6,22 @@ import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
 import java.lang.constant.DirectMethodHandleDesc;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// A call in a method, with the instructions that have made its operands, as far as code without jumps shows them.
+/// A call in a method, with the instructions that have made its operands, as far as an [OperandStack] shows them.
 ///
 /// @param operands the receiver, if there is one, and then the arguments
 record Invocation(String owner, String name, List<Optional<Instruction>> operands) {
@@ -28,7 +29,7 @@ record Invocation(String owner, String name, List<Optional<Instruction>> operand
     /// assignment to a field or an element is a call of `set` without an owner.
     static List<Invocation> in(MethodModel method) {
         List<Invocation> calls = new ArrayList<>();
-        Deque<Instruction> stack = new ArrayDeque<>();
+        OperandStack stack = new OperandStack();
         for (CodeElement each : codeOf(method)) {
             switch (each) {
                 case InvokeInstruction call -> {
@@ -36,7 +37,7 @@ record Invocation(String owner, String name, List<Optional<Instruction>> operand
                     calls.add(new Invocation(
                             call.owner().asInternalName(), call.name().stringValue(), replace(stack, count, call)));
                     if (call.type().stringValue().endsWith(")V")) {
-                        stack.pop();
+                        stack.pop(1);
                     }
                 }
                 case InvokeDynamicInstruction call -> {
@@ -52,14 +53,16 @@ record Invocation(String owner, String name, List<Optional<Instruction>> operand
                 when store.opcode() == Opcode.PUTFIELD || store instanceof ArrayStoreInstruction -> {
                     calls.add(new Invocation(
                             "", "set", replace(stack, store instanceof FieldInstruction ? 2 : 3, store)));
-                    stack.pop();
+                    stack.pop(1);
                 }
-                case Instruction copy
-                when copy.opcode() == Opcode.DUP -> stack.push(stack.isEmpty() ? copy : stack.getFirst());
-                case Instruction drop when drop.opcode() == Opcode.POP -> stack.poll();
+                case Instruction copy when copy.opcode() == Opcode.DUP -> stack.duplicate();
+                case Instruction drop when drop.opcode() == Opcode.POP -> stack.pop(1);
+                case StoreInstruction store -> stack.store(store.slot());
+                case BranchInstruction branch -> stack.jump(branch);
+                case LabelTarget target -> stack.arrive(target.label());
                 case Instruction other ->
-                    operandsOf(other).ifPresentOrElse(count -> replace(stack, count, other), stack::clear);
-                default -> stack.clear(); // other paths join here
+                    operandsOf(other).ifPresentOrElse(count -> replace(stack, count, other), stack::forget);
+                default -> {}
             }
         }
         return calls;
@@ -69,7 +72,8 @@ record Invocation(String owner, String name, List<Optional<Instruction>> operand
     private static OptionalInt operandsOf(Instruction instruction) {
         return switch (instruction.opcode()) {
             case GETSTATIC, NEW -> OptionalInt.of(0);
-            case GETFIELD, CHECKCAST, ARRAYLENGTH, INEG, LNEG, FNEG, DNEG -> OptionalInt.of(1);
+            case GETFIELD, CHECKCAST, INSTANCEOF, NEWARRAY, ANEWARRAY, ARRAYLENGTH, INEG, LNEG, FNEG, DNEG ->
+                OptionalInt.of(1);
             default ->
                 switch (instruction.opcode().kind()) {
                     case CONSTANT, LOAD -> OptionalInt.of(0);
@@ -80,11 +84,8 @@ record Invocation(String owner, String name, List<Optional<Instruction>> operand
         };
     }
 
-    private static List<Optional<Instruction>> replace(Deque<Instruction> stack, int count, Instruction result) {
-        List<Optional<Instruction>> taken = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            taken.addFirst(Optional.ofNullable(stack.poll()));
-        }
+    private static List<Optional<Instruction>> replace(OperandStack stack, int count, Instruction result) {
+        List<Optional<Instruction>> taken = stack.pop(count);
         stack.push(result);
         return taken;
     }

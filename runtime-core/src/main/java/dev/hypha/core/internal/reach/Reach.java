@@ -23,6 +23,9 @@ public record Reach(
         Set<String> variables,
         Map<String, Boolean> fields,
         boolean varies) {
+    /// Marks a jar whose resources are whatever lay beside its sources.
+    public static final String BESIDE_SOURCES = "META-INF/hypha-beside-sources";
+
     /// Reads the code.
     ///
     /// @param function the class of its descriptor

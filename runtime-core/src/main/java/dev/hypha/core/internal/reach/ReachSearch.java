@@ -1,13 +1,13 @@
 package dev.hypha.core.internal.reach;
 
 import dev.hypha.core.internal.reach.Lookups.Kind;
+import java.io.File;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.constant.ConstantDesc;
 import java.lang.reflect.AccessFlag;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +27,8 @@ final class ReachSearch {
 
     private static final Pattern FILE_NAME =
             Pattern.compile("(?:classpath:)?/?(?!.*(?:\\./|//))(\\w[\\w$./-]{0,200}\\w)");
+
+    private static final Pattern CONFIGURATION = Pattern.compile("META-INF/.*|[^/]*\\.(properties|conf|ya?ml)");
 
     private final Archives archives;
     private final ProgramClasses classes;
@@ -55,8 +57,7 @@ final class ReachSearch {
             graph.follow().stream().filter(this::isWrittenByUser).forEach(lookups::read);
             // Before reflection adds all methods, and so hides which of them only the program calls.
             Set<FieldModel> outside = statics.setOutside(graph.methods());
-            Set<FieldModel> inside = statics.changedBy(outside.isEmpty() ? Set.of() : graph.methods());
-            inside.retainAll(outside);
+            Set<FieldModel> inside = statics.changedBy(graph.methods(), outside);
             outside.removeAll(statics.workingState(inside));
             outside.forEach(field -> fields.putIfAbsent(StaticFields.nameOf(field), inside.contains(field)));
             outside.forEach(graph::addValuesOf);
@@ -145,9 +146,27 @@ final class ReachSearch {
         Set<String> names = new TreeSet<>(lookups.named(kind));
         if (lookups.isComputed(kind)) {
             names.addAll(fileNames());
+            for (String each : kind == Kind.VARIABLE
+                    ? System.getenv().keySet()
+                    : System.getProperties().stringPropertyNames()) {
+                if (graph.strings().stream().anyMatch(recipe -> canMake(recipe, each))) {
+                    names.add(each);
+                }
+            }
         }
         names.remove("");
         return names;
+    }
+
+    /// Whether a concatenation such as `"SHOP_" + key` can give a name. The compiler marks its operands with U+0001.
+    private static boolean canMake(String recipe, String name) {
+        int first = recipe.indexOf(1);
+        if (first < 0) {
+            return false;
+        }
+        String start = recipe.substring(0, first);
+        String end = recipe.substring(recipe.lastIndexOf(1) + 1);
+        return start.length() + end.length() > 2 && name.startsWith(start) && name.endsWith(end);
     }
 
     private void hashOwnCode(CodeText text) {
@@ -182,7 +201,7 @@ final class ReachSearch {
 
     private void hashResources() {
         fileNames().stream()
-                .filter(name -> name.contains(".") && !isInWorkingFolder(name))
+                .filter(name -> name.contains(".") && !mayBeOutput(name))
                 .forEach(this::hashResource);
         Set<String> packages = new HashSet<>(Set.of(""));
         graph.mentioned().stream()
@@ -203,22 +222,19 @@ final class ReachSearch {
                     .filter(each -> Archives.unchecked(each::hasOnlyResources))
                     .forEach(places::add);
             for (Archive place : places) {
-                if (readsAny || !isWorkingFolder(place)) {
-                    archives.inputsOf(place).stream()
-                            .filter(name -> !name.endsWith(ProgramClasses.SUFFIX))
-                            .forEach(this::hashResource);
+                for (String name : archives.inputsOf(place)) {
+                    if (!name.endsWith(ProgramClasses.SUFFIX) && (readsAny || !mayBeOutput(name))) {
+                        hashResource(name);
+                    }
                 }
             }
         }
     }
 
-    private boolean isInWorkingFolder(String name) {
-        return archives.holding(name).filter(ReachSearch::isWorkingFolder).isPresent();
-    }
-
-    /// With `-cp .`, the files that a batch writes look like resources.
-    private static boolean isWorkingFolder(Archive place) {
-        return place.equals(new Archive.Folder(Path.of("").toAbsolutePath()));
+    /// With `-cp .`, and beside sources, the files that a batch writes look like resources.
+    private boolean mayBeOutput(String name) {
+        return !CONFIGURATION.matcher(name).matches()
+                && (new File(name).exists() || archives.holding(name).equals(archives.holding(Reach.BESIDE_SOURCES)));
     }
 
     private void hashResource(String name) {

@@ -27,7 +27,7 @@ public record StateReads(List<String> fields, Set<String> properties, Set<String
             Set<FieldModel> fields = statics.setOutside(graph.methods());
             if (!fields.isEmpty()) {
                 graph.followAllFunctions();
-                fields.removeAll(statics.changedBy(graph.methods()));
+                fields.removeAll(statics.changedBy(graph.methods(), fields));
             }
             return new StateReads(
                     fields.stream().map(StaticFields::nameOf).toList(),

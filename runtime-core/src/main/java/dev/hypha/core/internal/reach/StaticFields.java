@@ -1,9 +1,11 @@
 package dev.hypha.core.internal.reach;
 
 import java.lang.classfile.FieldModel;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.reflect.AccessFlag;
 import java.util.Collection;
 import java.util.HashSet;
@@ -20,8 +22,8 @@ record StaticFields(ProgramClasses classes) {
     private static final Pattern CONTAINER =
             Pattern.compile("Ljava/util/(.*(Map|List|Set|Collection|Properties)|concurrent/atomic/Atomic.*);");
 
-    private static final Pattern CHANGE =
-            Pattern.compile("(add|put|set|remove|retain|replace|compute|merge|load|getAnd|compareAnd).*|.*AndGet");
+    private static final Pattern CHANGE = Pattern.compile(
+            "(add|put|set|clear|fill|sort|remove|retain|replace|compute|merge|load|getAnd|compareAnd).*|.*AndGet");
 
     private static final Pattern COUNTER = Pattern.compile("Ljava/util/concurrent/atomic/Atomic(Integer|Long);");
     private static final Pattern SETTER = Pattern.compile("set(\\p{Lu}.*)?");
@@ -32,10 +34,12 @@ record StaticFields(ProgramClasses classes) {
         methods.forEach(method ->
                 accessed(method, Opcode.GETSTATIC).filter(this::canChange).forEach(read::add));
         if (!read.isEmpty()) {
-            Set<FieldModel> changed = changedBy(classes.allOwn().stream()
-                    .flatMap(type -> type.methods().stream())
-                    .filter(method -> !methods.contains(method))
-                    .toList());
+            Set<FieldModel> changed = changedBy(
+                    classes.allOwn().stream()
+                            .flatMap(type -> type.methods().stream())
+                            .filter(method -> !methods.contains(method))
+                            .toList(),
+                    read);
             read.removeIf(field -> !changed.contains(field) && !isOption(field));
         }
         return read;
@@ -66,23 +70,59 @@ record StaticFields(ProgramClasses classes) {
                 || classes.own(Invocation.nameOf(field.fieldTypeSymbol())).isPresent();
     }
 
-    /// The fields that the methods assign or fill, except in static initialisers.
-    Set<FieldModel> changedBy(Collection<MethodModel> methods) {
-        Set<FieldModel> changed = new HashSet<>();
-        for (MethodModel method : methods) {
-            if (method.methodName().equalsString("<clinit>")) {
-                continue;
-            }
-            accessed(method, Opcode.PUTSTATIC).forEach(changed::add);
-            for (Invocation call : Invocation.in(method)) {
-                if (call.operand(0).orElse(null) instanceof FieldInstruction access
-                        && access.opcode() == Opcode.GETSTATIC
-                        && isChange(call)) {
-                    classes.fieldOf(access).ifPresent(changed::add);
-                }
-            }
+    /// Those of some static fields that the methods assign or fill, or whose objects they may change.
+    Set<FieldModel> changedBy(Collection<MethodModel> methods, Set<FieldModel> fields) {
+        Set<FieldModel> written = fields.isEmpty()
+                ? Set.of()
+                : methods.stream().flatMap(this::writtenBy).collect(Collectors.toSet());
+        return fields.stream()
+                .filter(field -> holdsAny(field, written, new HashSet<>()))
+                .collect(Collectors.toSet());
+    }
+
+    /// Objects are told apart only by their classes.
+    private boolean holdsAny(FieldModel field, Set<FieldModel> written, Set<FieldModel> seen) {
+        return written.contains(field)
+                || (seen.add(field)
+                        && classes.ownWithSupertypes(Invocation.nameOf(field.fieldTypeSymbol())).stream()
+                                .flatMap(type -> type.fields().stream())
+                                .anyMatch(each -> !isStatic(each) && holdsAny(each, written, seen)));
+    }
+
+    /// The fields that a method assigns or fills, except those that it initialises.
+    private Stream<FieldModel> writtenBy(MethodModel method) {
+        if (method.methodName().equalsString("<clinit>")) {
+            return Stream.empty();
         }
-        return changed;
+        Stream<FieldModel> filled = Invocation.in(method).stream()
+                .filter(StaticFields::isChange)
+                .flatMap(call -> call.operand(0).stream())
+                .flatMap(this::fieldsBehind);
+        return Stream.of(accessed(method, Opcode.PUTSTATIC), accessed(method, Opcode.PUTFIELD), filled)
+                .flatMap(each -> each)
+                .filter(field -> isStatic(field) || !method.methodName().equalsString("<init>"));
+    }
+
+    /// The field that an instruction reads, itself or through a getter.
+    private Stream<FieldModel> fieldsBehind(Instruction maker) {
+        return switch (maker) {
+            case FieldInstruction access -> classes.fieldOf(access).stream();
+            case InvokeInstruction call ->
+                classes.own(call.owner().asInternalName()).stream()
+                        .flatMap(type -> type.methods().stream())
+                        .filter(method ->
+                                method.methodName().equalsString(call.name().stringValue()))
+                        .map(Invocation::codeOf)
+                        .flatMap(code ->
+                                code.size() >= 2 && code.get(code.size() - 2) instanceof FieldInstruction returned
+                                        ? classes.fieldOf(returned).stream()
+                                        : Stream.empty());
+            default -> Stream.empty();
+        };
+    }
+
+    private static boolean isStatic(FieldModel field) {
+        return field.flags().has(AccessFlag.STATIC);
     }
 
     private static boolean isChange(Invocation call) {

@@ -111,8 +111,10 @@ final class FunctionWatch {
     /// @return the classes of the objects that were met
     private Set<String> addHeldValues(Reach reach, Map<String, Long> parts) throws ReflectiveOperationException {
         HeldValues held = new HeldValues(type -> reach.ownTypes().contains(Reach.nameOf(type)));
+
         watched.clear();
-        for (Map.Entry<String, Boolean> each : reach.fields().entrySet()) {
+        Map<String, Boolean> fields = surroundings.runsInThisJvm() ? reach.fields() : Map.of();
+        for (Map.Entry<String, Boolean> each : fields.entrySet()) {
             String name = each.getKey();
             int dot = name.lastIndexOf('.');
             Field field = Class.forName(
@@ -145,7 +147,12 @@ final class FunctionWatch {
                         + Locale.getDefault(Locale.Category.FORMAT).toLanguageTag());
         add.accept("charset", Charset.defaultCharset().name());
         reach.properties().forEach(name -> add.accept("property " + name, System.getProperty(name)));
-        reach.variables().forEach(name -> add.accept("variable " + name, System.getenv(name)));
+        reach.variables()
+                .forEach(name -> add.accept(
+                        "variable " + name,
+                        Launcher.current().map(it -> it.sendsVariable(name)).orElse(true)
+                                ? System.getenv(name)
+                                : null));
         surroundings.settings().forEach((name, value) -> add.accept("setting " + name, value));
         // On top of the values here, because it also counts whether the workers get a value.
         Launcher.current().ifPresent(launcher -> launcher.conditions().forEach(add));

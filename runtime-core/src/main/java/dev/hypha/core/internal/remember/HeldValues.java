@@ -68,7 +68,7 @@ final class HeldValues {
             return 0;
         }
         if (isPlain(value)) {
-            return Hashes.of(value instanceof Enum<?> constant ? constant.name() : value.toString());
+            return Hashes.of(value.toString());
         }
         @Nullable Long known = hashed.putIfAbsent(value, 0L);
         if (known != null) {
@@ -76,7 +76,7 @@ final class HeldValues {
         }
         LongStream content = contentOf(value, withMutable).stream()
                 .mapToLong(each -> hash(each, withMutable || value instanceof Record, depth + 1));
-        long hash = Hashes.of(classOf(value)
+        long hash = Hashes.of((value instanceof Enum<?> constant ? constant.name() : classOf(value))
                 + Arrays.toString((CanonicalValues.hasNoOrder(value) ? content.sorted() : content).toArray()));
         hashed.put(value, hash);
         return hash;
@@ -87,7 +87,6 @@ final class HeldValues {
             case String _,
                     Boolean _,
                     Character _,
-                    Enum<?> _,
                     Path _,
                     File _,
                     URI _,

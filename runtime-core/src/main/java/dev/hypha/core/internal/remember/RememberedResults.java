@@ -99,7 +99,15 @@ public final class RememberedResults {
             store(call.function(), fingerprint);
             // A later scope wants new samples, but goes over other calls again to get the results that it has.
             int inRuntime = use.count(key);
-            int count = watch.varies() ? inRuntime : occurrences.merge(key, 1, Integer::sum);
+            int inScope = occurrences.merge(key, 1, Integer::sum);
+            int count = watch.varies() ? inRuntime : inScope;
+            if (count > inScope && use.isFirstWarning("rounds of " + call.function())) {
+                LOG.warn(
+                        "HYP-CKPT-013 calls of {} do not get the results that equal calls of an earlier scope have in {}, because their"
+                                + " code or its libraries can draw random numbers or read the clock. To retry, pass only the failed inputs",
+                        call.function().name(),
+                        folder);
+            }
             return Optional.of(new Key(key.repeated(count - 1), fingerprint, count < inRuntime));
         } catch (RuntimeException | StackOverflowError e) {
             warnOnce("stored", e);

@@ -15,8 +15,13 @@ import java.util.stream.Stream;
 /// @param settings those for setups
 /// @param setups the classes of the setups that have run here
 /// @param bindings the objects on which instance methods run here
+/// @param runsInThisJvm false if no call can see this JVM's static fields
 public record Surroundings(
-        CatalogueSet catalogues, Map<String, String> settings, List<Class<?>> setups, Map<Class<?>, Object> bindings) {
+        CatalogueSet catalogues,
+        Map<String, String> settings,
+        List<Class<?>> setups,
+        Map<Class<?>, Object> bindings,
+        boolean runsInThisJvm) {
     /// Gives the subtypes and codecs that can come with a value of a type.
     Function<String, List<String>> companions() {
         Map<String, Set<String>> byType = new HashMap<>();

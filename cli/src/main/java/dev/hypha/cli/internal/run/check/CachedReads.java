@@ -41,10 +41,7 @@ record CachedReads(List<Path> jars, RunCache cache) {
     /// A jar of the cache is in a folder with the hash as its name.
     private String hashOf(Path jar) throws IOException {
         String folder = String.valueOf(jar.resolveSibling("").getFileName());
-        return HASH.matcher(folder).matches()
-                ? folder
-                : cache.linesAbout(jar, "content-hash", source -> List.of(Digest.of(source)))
-                        .getFirst();
+        return HASH.matcher(folder).matches() ? folder : cache.hashOf(jar);
     }
 
     private static void write(StateReads reads, Path file) throws IOException {

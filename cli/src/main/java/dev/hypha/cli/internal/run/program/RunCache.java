@@ -137,7 +137,7 @@ public final class RunCache {
     }
 
     /// Returns the SHA-256 of a file.
-    String hashOf(Path file) throws IOException {
+    public String hashOf(Path file) throws IOException {
         return linesAbout(file, "hash", it -> List.of(Digest.of(it))).getFirst();
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.classpath.ClassJars;
+import dev.hypha.core.internal.reach.Reach;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystem;
@@ -54,6 +55,10 @@ record SourceResources(RunCache cache, PrintWriter warnings) {
                                 Files.createDirectories(Objects.requireNonNull(entry.getParent()));
                                 Files.copy(each, entry);
                             }
+                        }
+                        if (folder.equals(sources)) {
+                            Files.createDirectories(content.getPath("/META-INF"));
+                            Files.write(content.getPath("/" + Reach.BESIDE_SOURCES), new byte[0]);
                         }
                         ClassJars.pack(content.getPath("/"), made);
                     }

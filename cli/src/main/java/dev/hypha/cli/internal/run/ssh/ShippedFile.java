@@ -16,9 +16,7 @@ record ShippedFile(Path path, String hash, long bytes) {
     static final int HASH_DIGITS = 32;
 
     static ShippedFile of(Path path, RunCache cache) throws IOException {
-        String hash =
-                cache.linesAbout(path, "hash", it -> List.of(Digest.of(it))).getFirst();
-        return new ShippedFile(path, hash, Files.size(path));
+        return new ShippedFile(path, cache.hashOf(path), Files.size(path));
     }
 
     /// Its name on a host.

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /// The log of a run's processes. The program's own lines stay, and so do Hypha's warnings about its calls. Those about
@@ -26,6 +27,7 @@ public final class RunLog {
     /// Under `java`, these do not reach Logback.
     private static final List<String> OF_JDK = List.of("java", "javax", "jdk", "sun");
 
+    private static final Pattern UNDEFINED = Pattern.compile("([\\w.]+)_IS_UNDEFINED");
     private static final String FILE_KEY = "logback.configurationFile";
     private static final List<String> FILES = List.of("logback-test.xml", "logback.xml");
 
@@ -64,6 +66,14 @@ public final class RunLog {
             context.getStatusManager().add(new ErrorStatus("the configuration cannot be read", context, e));
         }
         new StatusPrinter2().printIfErrorsOccured(context);
+        context.getStatusManager().getCopyOfStatusList().stream()
+                .flatMap(status ->
+                        UNDEFINED.matcher(String.valueOf(status.getMessage())).results())
+                .map(found -> found.group(1))
+                .distinct()
+                .forEach(name -> System.err.println(
+                        "hypha: HYP-LAUNCH-006 the log is configured before main runs, and lacks the property " + name
+                                + "; start with -D" + name + "=VALUE"));
     }
 
     private static void quieten(LoggerContext context) {

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -152,5 +153,14 @@ public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
     @Override
     public boolean areOnThisMachine() {
         return false;
+    }
+
+    /// Their results must not pass for those of workers that have the description.
+    @Override
+    public Map<String, String> conditions(RunDescription run) {
+        Map<String, String> conditions = new HashMap<>();
+        run.conditions().keySet().forEach(name -> conditions.put(name, "not sent"));
+        reportedDefaults.forEach(each -> conditions.put("nodes with " + each, ""));
+        return conditions;
     }
 }

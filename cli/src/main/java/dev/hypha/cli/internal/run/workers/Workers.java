@@ -7,6 +7,7 @@ import dev.hypha.spi.RuntimeListener;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /// Where the functions of a run execute.
 public interface Workers {
@@ -38,4 +39,9 @@ public interface Workers {
 
     /// Whether they have all variables, files and proxies of the program.
     boolean areOnThisMachine();
+
+    /// What can change the result of a function on these workers. Known after [#start].
+    default Map<String, String> conditions(RunDescription run) {
+        return run.conditions();
+    }
 }
