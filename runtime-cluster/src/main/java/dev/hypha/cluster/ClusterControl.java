@@ -7,6 +7,7 @@ import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.Node;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.discovery.Discovery;
 import dev.hypha.discovery.DiscoveryProblem;
 import dev.hypha.membership.Member;
@@ -68,6 +69,9 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
 
     void start(Discovery found) {
         discovery = found;
+        if (NodeBridge.of(node).isPartialMesh()) {
+            membership.probeOnlyMetNodes();
+        }
         membership.start();
         neighbours.start();
         found.start(new Discovery.Self(node.cluster(), self.id(), self.endpoints()), this);

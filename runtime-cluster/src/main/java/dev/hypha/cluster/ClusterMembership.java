@@ -97,6 +97,11 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
                 .unstarted(this::run);
     }
 
+    /// Called before the start. A node that this one has never reached says nothing by its silence.
+    void probeOnlyMetNodes() {
+        core.limitNeighbours(met::contains);
+    }
+
     void start() {
         thread.start();
         gossip.listen(this);

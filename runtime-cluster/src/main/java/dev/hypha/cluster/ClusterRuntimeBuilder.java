@@ -349,6 +349,18 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Prepares the node for a network in which clients reach all workers, but workers may not reach each other. Set it
+    /// on all nodes, and turn [#fencing] off.
+    ///
+    /// The node then judges only nodes to which it has had a connection, and clients bring shared values to workers that
+    /// find no copy. Calls still need a direct connection.
+    ///
+    /// @return this builder
+    public ClusterRuntimeBuilder partialMesh() {
+        settings.partialMesh = true;
+        return this;
+    }
+
     /// Sets whether a node starts few calls of a function at first, and more while that pays. Without slow start it
     /// starts another call whenever one is blocked, which can fill the heap or exhaust a connection pool.
     ///

@@ -50,6 +50,7 @@ final class ClusterSettings {
     boolean connectInBackground;
     boolean holdCalls;
     boolean slowStart = true;
+    boolean partialMesh;
     final Set<String> logContextKeys = new LinkedHashSet<>();
     Function<CatalogueSet, ValueCodec> codec = ForyCodec::new;
 

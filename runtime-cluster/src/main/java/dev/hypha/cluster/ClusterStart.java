@@ -209,6 +209,7 @@ record ClusterStart(
         @Nullable ClusterControl control = null;
         try {
             NodeBridge.of(node).slowStart(settings.slowStart);
+            NodeBridge.of(node).partialMesh(settings.partialMesh);
             node.peers().reconnectGrace(settings.reconnectGrace);
             node.logContextKeys(List.copyOf(settings.logContextKeys));
             QuorumGuard quorum = new QuorumGuard(node, society);

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class LibraryBridge implements NodeBridge {
     private final NodeParts parts;
     private volatile List<NodeBridge> group = List.of(this);
+    private volatile boolean isPartialMesh;
 
     LibraryBridge(NodeParts parts) {
         this.parts = parts;
@@ -122,6 +123,16 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public void slowStart(boolean enabled) {
         parts.executions().queue().change((queue, _) -> queue.limits.slowStart(enabled));
+    }
+
+    @Override
+    public void partialMesh(boolean isPartial) {
+        isPartialMesh = isPartial;
+    }
+
+    @Override
+    public boolean isPartialMesh() {
+        return isPartialMesh;
     }
 
     @Override

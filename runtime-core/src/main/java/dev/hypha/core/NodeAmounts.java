@@ -5,6 +5,7 @@ import dev.hypha.NodeInfo;
 import dev.hypha.NodeLabels;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.NeedResources;
+import dev.hypha.spi.internal.Launcher;
 import dev.hypha.spi.internal.NodeLog;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
@@ -42,9 +43,10 @@ final class NodeAmounts {
                         .warn("HYP-CONF-002 -D{} is ignored: it {}", NeedResources.PROCESS_MEMORY, e.getMessage());
             }
         }
-        long total = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+        long ofMachine = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
                 ? system.getTotalMemorySize()
                 : 0;
+        long total = Math.min(ofMachine, Long.getLong(Launcher.GRANTED_MEMORY, Long.MAX_VALUE));
         return Math.max(
                 0, total - (192 << 20) - total / 10 - Runtime.getRuntime().maxMemory() / 3 * 5);
     }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ final class MemberTable {
     private final List<Row> dead = new ArrayList<>();
     private final List<ClusterEvent> events = new ArrayList<>();
     private ClusterView view;
+    /// Null if all nodes can reach each other.
+    private @Nullable Predicate<NodeId> isNeighbour;
 
     MemberTable(Member self, RandomGenerator random) {
         this.random = random;
@@ -52,9 +55,16 @@ final class MemberTable {
         return rows.get(id);
     }
 
-    /// The present nodes except this one, in no particular order.
-    List<Row> present() {
-        return Collections.unmodifiableList(present);
+    void limitNeighbours(Predicate<NodeId> isNeighbour) {
+        this.isNeighbour = isNeighbour;
+    }
+
+    /// The present nodes to which this one sends packets, in no particular order.
+    List<Row> neighbours() {
+        @Nullable Predicate<NodeId> limit = isNeighbour;
+        return limit == null
+                ? Collections.unmodifiableList(present)
+                : present.stream().filter(row -> limit.test(row.id())).toList();
     }
 
     /// The number of present nodes, including this one.
@@ -152,16 +162,16 @@ final class MemberTable {
         }
     }
 
-    /// Draws different present nodes at random, without this node and one more.
+    /// Draws different neighbours at random, without one of them.
     ///
     /// @param count the maximum number of nodes
     /// @param except a node to exclude; null for none
     List<Row> draw(int count, @Nullable Row except) {
         List<Row> drawn = new ArrayList<>(count);
-        int candidates = present.size() - (except != null && except.status().isPresent() && except != self ? 1 : 0);
-        int wanted = Math.min(count, candidates);
+        List<Row> neighbours = neighbours();
+        int wanted = Math.min(count, neighbours.size() - (except != null && isNeighbour(except) ? 1 : 0));
         while (drawn.size() < wanted) {
-            Row row = present.get(random.nextInt(present.size()));
+            Row row = neighbours.get(random.nextInt(neighbours.size()));
             if (row != except && !drawn.contains(row)) {
                 drawn.add(row);
             }
@@ -169,12 +179,17 @@ final class MemberTable {
         return drawn;
     }
 
-    /// Draws different nodes at random that are not suspected, without this one. Returns fewer if most nodes
+    private boolean isNeighbour(Row row) {
+        return row.status().isPresent() && row != self && (isNeighbour == null || isNeighbour.test(row.id()));
+    }
+
+    /// Draws different neighbours at random that are not suspected. Returns fewer if most nodes
     /// are suspected.
     List<Row> drawTrusted(int count) {
         List<Row> drawn = new ArrayList<>(count);
-        for (int tries = present.isEmpty() ? 0 : 4 * count; tries > 0 && drawn.size() < count; tries--) {
-            Row row = present.get(random.nextInt(present.size()));
+        List<Row> neighbours = neighbours();
+        for (int tries = neighbours.isEmpty() ? 0 : 4 * count; tries > 0 && drawn.size() < count; tries--) {
+            Row row = neighbours.get(random.nextInt(neighbours.size()));
             if (row.status() == Status.ALIVE && !drawn.contains(row)) {
                 drawn.add(row);
             }

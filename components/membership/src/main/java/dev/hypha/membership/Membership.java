@@ -117,6 +117,13 @@ public final class Membership {
         detector.spare(showsLife);
     }
 
+    /// Lets this node probe only some nodes, and gossip only with them. Of the others it knows what those say.
+    ///
+    /// @param isNeighbour asked within [#on]; once it is true for a node, it must stay so
+    public void limitNeighbours(Predicate<NodeId> isNeighbour) {
+        table.limitNeighbours(isNeighbour);
+    }
+
     /// Handles an event.
     ///
     /// @param event what happened

@@ -143,7 +143,7 @@ final class Prober {
             }
             round.clear();
             cursor = 0;
-            round.addAll(table.present());
+            round.addAll(table.neighbours());
             for (int i = round.size(); i > 1; i--) {
                 swap(i - 1, random.nextInt(i));
             }

@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /// `hypha run`, as the runtime sees it from inside the program that it has started. Thread safe.
 public abstract class Launcher {
+    /// The property by which a worker learns the bytes of memory that it may use, where no container shows them.
+    public static final String GRANTED_MEMORY = "hypha.run.granted-memory";
+
     private static volatile Optional<Launcher> current = Optional.empty();
 
     /// For the one subclass.

@@ -114,7 +114,7 @@ final class Run extends Launcher {
 
     @Override
     public boolean sendsVariable(String name) {
-        return workers.areOnThisMachine() || description.workers().variables().containsKey(name);
+        return workers.inheritVariables() || description.workers().variables().containsKey(name);
     }
 
     /// Its one user has the rights of the run, so the workers' policy alone decides.

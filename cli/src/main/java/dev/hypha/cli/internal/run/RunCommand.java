@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
 /// Reads the command line of `hypha run`, and starts a [Run].
 @Command(
         name = "run",
-        description = "Runs a program with workers on this machine, on SSH hosts, or in a cluster.",
+        description = "Runs a program with workers here, over SSH, on Kubernetes or Slurm, or in a cluster.",
         customSynopsis = "hypha run [OPTIONS] PROGRAM [ARGUMENTS...]",
         sortOptions = false,
         footer = {
@@ -40,6 +41,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  hypha run Thumbnails.java photos small",
             "  hypha run --ssh big-1,ann@big-2 --class-path 'lib/*' shop.jar",
+            "  hypha run --kubernetes 20 --cpus 4 --memory 8GB shop.jar",
+            "  hypha run --slurm 20 --cpus 16 --slurm-option=--time=2:00:00 shop.jar",
             "  hypha run --config hypha.yaml --deploy-key deploy.key shop.jar",
             "",
             "The program runs here, and reaches the workers by DistributedRuntime.open().",
@@ -77,7 +80,16 @@ final class RunCommand extends Subcommand {
     @ArgGroup(validate = false, order = 1, heading = "%nWorkers that start and end with the program:%n")
     private @Nullable WorkerOptions ownWorkers;
 
-    @ArgGroup(validate = false, order = 2, heading = "%nOr a cluster that runs already:%n")
+    @ArgGroup(validate = false, order = 2, heading = "%nThey run on this machine, or over SSH:%n")
+    private @Nullable SshOptions ssh;
+
+    @ArgGroup(validate = false, order = 3, heading = "%nOr on Kubernetes:%n")
+    private @Nullable KubernetesOptions kubernetes;
+
+    @ArgGroup(validate = false, order = 4, heading = "%nOr on Slurm:%n")
+    private @Nullable SlurmOptions slurm;
+
+    @ArgGroup(validate = false, order = 5, heading = "%nOr a cluster that runs already:%n")
     private @Nullable ClusterOptions cluster;
 
     RunCommand(Surroundings surroundings) {
@@ -151,7 +163,10 @@ final class RunCommand extends Subcommand {
     }
 
     private Workers chooseWorkers(RunCache cache, Messages messages) {
-        if (cluster != null && ownWorkers != null) {
+        List<HostOptions> elsewhere = Stream.of(Optional.ofNullable(ssh), Optional.ofNullable(kubernetes), Optional.ofNullable(slurm))
+                .<HostOptions>flatMap(Optional::stream)
+                .toList();
+        if (cluster != null && (ownWorkers != null || !elsewhere.isEmpty())) {
             throw wrong(
                     "a running cluster has its own workers; give either its options, or those such as --ssh and --workers");
         }
@@ -159,7 +174,7 @@ final class RunCommand extends Subcommand {
             return cluster != null
                     ? cluster.workers(surroundings().environment(), cache, messages)
                     : Objects.requireNonNullElseGet(ownWorkers, WorkerOptions::new)
-                            .workers(surroundings().environment(), cache, messages);
+                            .workers(elsewhere, surroundings().environment(), cache, messages);
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }

@@ -1,32 +1,28 @@
 package dev.hypha.cli.internal.run;
 
 import dev.hypha.cli.internal.run.description.RunDescription;
+import dev.hypha.cli.internal.run.hosts.HostSetup;
+import dev.hypha.cli.internal.run.hosts.Shipment;
 import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.report.Messages;
-import dev.hypha.cli.internal.run.ssh.Shipment;
-import dev.hypha.cli.internal.run.ssh.SshHost;
-import dev.hypha.cli.internal.run.ssh.SshTarget;
 import dev.hypha.cli.internal.run.workers.Host;
+import dev.hypha.cli.internal.run.workers.HostGroup;
 import dev.hypha.cli.internal.run.workers.LocalHost;
 import dev.hypha.cli.internal.run.workers.StartedWorkers;
+import dev.hypha.cli.internal.run.workers.WorkerSize;
+import dev.hypha.cli.internal.run.workers.WorkerTraits;
 import dev.hypha.cli.internal.run.workers.Workers;
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.Durations;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Stack;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.IParameterConsumer;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /// The options for the workers that a run starts itself.
 final class WorkerOptions {
@@ -34,25 +30,40 @@ final class WorkerOptions {
     private static final int LOCAL_WORKERS_MAX = 64;
     private static final int PORT_MAX = 65_535;
 
+    /// For a worker and its keeper.
+    private static final long MEMORY_MIN = 384L << 20;
+
     @Option(
             names = "--workers",
             paramLabel = "N",
             description = "How many share this machine (default: " + LOCAL_WORKERS + ").")
     private @Nullable Integer count;
 
-    @Option(
-            names = "--ssh",
-            paramLabel = "HOSTS",
-            description = "Start one on each of these hosts instead, as in big-1,ann@big-2:2222.")
-    private List<String> hosts = List.of();
+    @Option(names = "--cpus", paramLabel = "N", description = "The processors of each.")
+    private @Nullable Integer cpus;
 
-    @Option(names = "--ssh-config", paramLabel = "FILE", description = "Use this file instead of ~/.ssh/config.")
-    private @Nullable Path sshConfig;
+    @Option(
+            names = "--memory",
+            paramLabel = "SIZE",
+            description = "The memory of each, as in 8GB; its heap may take a quarter.")
+    private @Nullable String memory;
+
+    @Option(
+            names = "--resource",
+            paramLabel = "NAME=AMOUNT",
+            description = "What each has for calls, as in gpu=1, or one, as in big-1:gpu=4; repeat for more.")
+    private Map<String, String> resources = new LinkedHashMap<>();
+
+    @Option(
+            names = "--label",
+            paramLabel = "KEY=VALUE",
+            description = "A label of each, or of one, as in big-1:disk=ssd; repeat for more.")
+    private Map<String, String> labels = new LinkedHashMap<>();
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "The TCP port of the worker on each host, for a firewall (default: any free one).")
+            description = "The TCP port of the worker on each host, if a firewall opens one (default: any free one).")
     private int port;
 
     @Option(
@@ -100,14 +111,19 @@ final class WorkerOptions {
         return new RunDescription.ForWorkers(javaOptions, values, ofSetups, hostDefaults);
     }
 
+    /// @param elsewhere the kinds of other machines that the user has given options for
     /// @throws IllegalArgumentException if the options do not fit together
-    Workers workers(Map<String, String> environment, RunCache cache, Messages messages) {
+    Workers workers(List<HostOptions> elsewhere, Map<String, String> environment, RunCache cache, Messages messages) {
         Duration grace = Optional.ofNullable(settings.get(Workers.GRACE_KEY))
                 .or(() -> Optional.ofNullable(environment.get("HYPHA_RECONNECT_GRACE"))
                         .filter(text -> !text.isBlank()))
                 .map(WorkerOptions::grace)
                 .orElse(Workers.DEFAULT_GRACE);
-        return new StartedWorkers(hosts.isEmpty() ? localHosts() : sshHosts(cache, messages), grace, messages);
+        HostSetup setup = new HostSetup(
+                port, Optional.ofNullable(workdir), size(), grace, new Shipment(cache, messages), messages);
+        HostGroup group = elsewhere.isEmpty() ? localHosts() : otherHosts(elsewhere, setup);
+        List<String> names = group.hosts().stream().map(Host::name).toList();
+        return new StartedWorkers(group, WorkerTraits.of(labels, resources, names), grace, messages);
     }
 
     private static Duration grace(String text) {
@@ -119,44 +135,56 @@ final class WorkerOptions {
         }
     }
 
-    private List<Host> localHosts() {
+    private WorkerSize size() {
+        require(cpus == null || cpus >= 1, "--cpus must be at least 1, was " + cpus);
+        return new WorkerSize(Optional.ofNullable(cpus), Optional.ofNullable(memory).map(WorkerOptions::memory));
+    }
+
+    private static long memory(String text) {
+        long bytes;
+        try {
+            bytes = MemorySizes.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("--memory " + e.getMessage(), e);
+        }
+        require(bytes >= MEMORY_MIN, "--memory must be at least " + MemorySizes.text(MEMORY_MIN) + ", was " + text);
+        return bytes;
+    }
+
+    private HostGroup localHosts() {
         int workers = Objects.requireNonNullElse(count, LOCAL_WORKERS);
         require(
-                sshConfig == null && port == 0 && workdir == null && !hostDefaults,
-                "--ssh-config, --port, --workdir and --host-defaults need --ssh with the hosts");
+                port == 0 && workdir == null && !hostDefaults,
+                "--port, --workdir and --host-defaults need --ssh with the hosts, --kubernetes or --slurm");
         require(
                 workers >= 1 && workers <= LOCAL_WORKERS_MAX,
                 "--workers must be 1 to " + LOCAL_WORKERS_MAX + ", was " + workers);
-        return IntStream.rangeClosed(1, workers)
-                .<Host>mapToObj(number -> new LocalHost("worker-" + number, workers))
-                .toList();
+        return new HostGroup(
+                HostGroup.Kind.THIS_MACHINE,
+                IntStream.rangeClosed(1, workers)
+                        .<Host>mapToObj(number -> new LocalHost("worker-" + number, workers, size()))
+                        .toList());
     }
 
-    private List<Host> sshHosts(RunCache cache, Messages messages) {
-        require(count == null, "--workers is for this machine; with --ssh, name a host twice for two workers on it");
+    private HostGroup otherHosts(List<HostOptions> elsewhere, HostSetup setup) {
+        HostOptions chosen = elsewhere.getFirst();
+        require(
+                elsewhere.size() == 1,
+                "a run has one kind of hosts; give the options of " + chosen.option() + " or of "
+                        + elsewhere.getLast().option());
+        require(
+                count == null,
+                "--workers is for this machine; with " + chosen.option()
+                        + (chosen instanceof SshOptions
+                                ? ", name a host twice for two workers on it"
+                                : ", its own number counts"));
         require(port >= 0 && port <= PORT_MAX, "--port must be 0 to " + PORT_MAX + ", was " + port);
-        Shipment shipment = new Shipment(cache);
-        return SshTarget.parse(String.join(",", hosts), Optional.ofNullable(sshConfig)).stream()
-                .<Host>map(target -> new SshHost(target, port, Optional.ofNullable(workdir), shipment, messages))
-                .toList();
+        return chosen.hosts(setup);
     }
 
     private static void require(boolean condition, String otherwise) {
         if (!condition) {
             throw new IllegalArgumentException(otherwise);
-        }
-    }
-
-    /// Picocli would take the end of `-J-Dtax=7` for the option `-D`.
-    static final class AnyWord implements IParameterConsumer {
-        @Override
-        public void consumeParameters(Stack<String> words, ArgSpec option, CommandSpec command) {
-            if (words.isEmpty()) {
-                throw new ParameterException(command.commandLine(), "-J needs an option of Java, as in -J-Xmx8g");
-            }
-            List<String> all = new ArrayList<>(option.<List<String>>getValue());
-            all.add(words.pop());
-            option.setValue(all);
         }
     }
 }

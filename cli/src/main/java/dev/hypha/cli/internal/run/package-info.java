@@ -8,9 +8,10 @@
 /// | `program` | compiles, finds the jars, and calls `main` |
 /// | `description` | what the program and its workers start from |
 /// | `workers` | starts workers and keeps them running, or uses those of a cluster |
-/// | `ssh` | brings a worker's files and Java to a host |
+/// | `hosts` | brings a worker's files and Java to a host, through any command that gives a shell |
+/// | `ssh`, `kubernetes`, `slurm` | those commands |
 /// | `worker` | the process of a worker |
-/// | `keeper` | its parent on another machine, which outlives a broken connection |
+/// | `keeper` | its parent on another machine, which outlives a broken connection, and carries calls if no port answers |
 /// | `report` | what the user reads |
 @NullMarked
 package dev.hypha.cli.internal.run;

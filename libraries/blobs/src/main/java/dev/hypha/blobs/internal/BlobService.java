@@ -13,6 +13,7 @@ import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.LocalDisk;
+import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,8 @@ public final class BlobService implements NodeService {
     private final IncomingUploads uploads;
     private final LoadedValues values;
     private final OwnedShares shares;
+    private final DeliveryRequests requests;
+    private final Deliveries deliveries;
     private final List<Thread> threads;
     private final Set<Lease> suspects = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
@@ -72,11 +75,13 @@ public final class BlobService implements NodeService {
                 Long.parseLong(setting(BlobsLibrary.DISK_BYTES)),
                 Long.parseLong(setting(BlobsLibrary.CLIENT_BYTES)),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
-        fetcher = new Fetcher(workers, files, leases, received);
+        requests = new DeliveryRequests(node, leases);
+        fetcher = new Fetcher(workers, files, leases, requests, received);
         copies = new Copies(workers, files, leases, fetcher);
         uploads = new IncomingUploads(workers.self(), files, leases, copies, received);
         values = new LoadedValues(node.calls(), files, leases, fetcher, copies);
-        shares = new OwnedShares(workers, node.calls(), leases, Durations.parse(setting(BlobsLibrary.GRACE)));
+        shares = new OwnedShares(node, leases, Durations.parse(setting(BlobsLibrary.GRACE)));
+        deliveries = new Deliveries(node, shares, files, leases, fetcher);
         // Separate threads, because a repair may take minutes.
         threads = List.of(
                 every(shares.renewalPeriod(), "renew", shares::renew),
@@ -181,6 +186,17 @@ public final class BlobService implements NodeService {
 
     IncomingUploads uploads() {
         return uploads;
+    }
+
+    @Override
+    public void received(PeerInfo from, byte[] bytes) {
+        DeliveryMessage.of(bytes).ifPresent(message -> {
+            if (message.kind() != DeliveryMessage.Kind.WANTED) {
+                requests.answered(from.hello().node(), message);
+            } else if (from.hello().runsCalls()) {
+                deliveries.wanted(from.hello().node(), message.key());
+            }
+        });
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/// Gets a spare copy of a value from a worker that has one. Thread safe.
+/// Gets a spare copy of a value from a worker that has one, or else through a client. Thread safe.
 final class Fetcher {
     /// How long a search is repeated while a worker that may have the value does not answer.
     private static final Duration SEARCH = Duration.ofSeconds(3);
@@ -37,10 +37,12 @@ final class Fetcher {
     private final Workers workers;
     private final BlobFiles files;
     private final Leases leases;
+    private final DeliveryRequests clients;
     private final LongAdder received;
     private volatile long changedAt;
 
-    Fetcher(Workers workers, BlobFiles files, Leases leases, LongAdder received) {
+    Fetcher(Workers workers, BlobFiles files, Leases leases, DeliveryRequests clients, LongAdder received) {
+        this.clients = clients;
         this.workers = workers;
         this.files = files;
         this.leases = leases;
@@ -55,6 +57,9 @@ final class Fetcher {
     /// @throws SharedValueException if no worker has sent it, or this node has no room
     Lease fetch(ValueKey key) throws InterruptedException {
         long begun = leases.now();
+        long firstBegun = begun;
+        boolean hasAskedClients = false;
+        List<String> ofClients = new ArrayList<>();
         while (!leases.hasEnded(key)) {
             List<String> troubles = new ArrayList<>();
             List<NodeId> others = workers.othersFor(key.id());
@@ -71,14 +76,29 @@ final class Fetcher {
                 return arrived;
             } else if (workers.isAnyAbsent()) {
                 begun = leases.now();
-            } else if (leases.now() - begun >= patience(troubles).toMillis()
-                    && (troubles.isEmpty() || !workers.maySoonBeAbsent(Duration.ofMillis(leases.now() - begun)))) {
+            }
+            // A client's uplink may be thin, so workers that are just connecting come first.
+            if (!hasAskedClients && leases.now() - Math.min(firstBegun, changedAt) >= SEARCH.toMillis()) {
+                hasAskedClients = true;
+                Optional<Lease> delivered = clients.ask(key, ofClients);
+                if (delivered.isPresent()) {
+                    return delivered.get();
+                }
+            }
+            if (!leases.hasEnded(key) && isOver(Duration.ofMillis(leases.now() - begun), troubles)) {
+                troubles.addAll(ofClients);
                 throw missing(key, troubles);
             }
             Thread.sleep(PAUSE);
         }
         throw new SharedValueException("HYP-SHARE-001 " + key
                 + " has ended, because its share was closed; join the calls before you close it, or use keepFor");
+    }
+
+    private boolean isOver(Duration searching, List<String> troubles) {
+        return !workers.isAnyAbsent()
+                && searching.compareTo(patience(troubles)) >= 0
+                && (troubles.isEmpty() || !workers.maySoonBeAbsent(searching));
     }
 
     /// How long a search may last as things stand.

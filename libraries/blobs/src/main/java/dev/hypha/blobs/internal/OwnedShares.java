@@ -9,11 +9,13 @@ import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.blobs.internal.transfer.Pieces;
 import dev.hypha.blobs.internal.transfer.Workers;
 import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.WireWriter;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.OnceLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,13 +49,17 @@ public final class OwnedShares {
 
     /// Of the values that are on their way to a first worker, by their keys.
     private final Map<String, Long> checksums = new ConcurrentHashMap<>();
+    /// Of open shares, for [Deliveries]. The collector takes them before the heap runs out.
+    private final Map<String, SoftReference<Pieces>> originals = new ConcurrentHashMap<>();
+    private final boolean keepsOriginals;
     private final OnceLog warnings = new OnceLog(OwnedShares.class);
     /// Keeps a renewal from arriving after the time that `keepFor` has set.
     private final Lock renewing = new ReentrantLock();
 
-    OwnedShares(Workers workers, CallHost calls, Leases leases, Duration grace) {
-        this.workers = workers;
-        this.calls = calls;
+    OwnedShares(NodeBridge node, Leases leases, Duration grace) {
+        this.workers = new Workers(node);
+        this.calls = node.calls();
+        this.keepsOriginals = node.isPartialMesh() && !node.runtime().self().runsCalls();
         this.leases = leases;
         this.grace = grace;
     }
@@ -72,7 +78,7 @@ public final class OwnedShares {
         out.writeValue(value);
         ByteBuffer content = out.buffer().flip();
         try {
-            return share(new Digest().add(content), false, Pieces.of(content));
+            return share(new Digest().add(content), false, Pieces.of(content), _ -> {});
         } catch (IOException e) {
             throw new UncheckedIOException("HYP-SHARE-005 " + e.getMessage(), e);
         }
@@ -84,24 +90,23 @@ public final class OwnedShares {
             throw new IOException(file + " is not a regular file; pack a folder into one, or save a pipe's content");
         }
         Digest content = new Digest().addRest(file);
-        Pieces pieces = Pieces.of(file, content.bytes());
-        return share(content, true, offset -> {
-            byte[] piece = pieces.read(offset);
-            progress.accept(new Progress(offset + piece.length, content.bytes(), "uploading"));
-            return piece;
-        });
+        return share(content, true, Pieces.of(file, content.bytes()), progress);
     }
 
-    private OpenShare share(Digest content, boolean isFile, Pieces pieces) throws IOException, InterruptedException {
+    private OpenShare share(Digest content, boolean isFile, Pieces pieces, Consumer<Progress> progress) throws IOException, InterruptedException {
         String secret = UUID.randomUUID().toString();
         ValueKey key = ValueKey.of(secret, content.text(), content.bytes(), isFile);
         OpenShare share = new OpenShare(this, key, secret);
-        Upload upload = new Upload(workers, new Offer(key.text(), lifetime(), Optional.empty()), key.bytes(), pieces);
         open.add(share.claim()); // the first copy needs renewals while the second one is made
         checksums.put(key.text(), content.checksum());
         boolean isKept = false;
         try {
-            Reply reply = sendThroughBreaks(upload, key);
+            Reply reply = upload(key, offset -> {
+                        byte[] piece = pieces.read(offset);
+                        progress.accept(new Progress(offset + piece.length, content.bytes(), "uploading"));
+                        return piece;
+                    })
+                    .throughBreaks(() -> awaitWorkers(key));
             if (reply.status() == Status.DAMAGED) {
                 throw new IOException(
                         "the bytes of " + key + " have changed on their way; share a file after it is complete");
@@ -109,6 +114,9 @@ public final class OwnedShares {
                 throw new SharedValueException("HYP-SHARE-002 " + key + " cannot be stored: " + reply.text());
             }
             isKept = true;
+            if (keepsOriginals) {
+                originals.put(key.text(), new SoftReference<>(pieces));
+            }
             warnIfLeftOpen(share);
             return share;
         } finally {
@@ -119,19 +127,15 @@ public final class OwnedShares {
         }
     }
 
-    /// Begins anew after a break, as long as a connection has a grace.
-    private Reply sendThroughBreaks(Upload upload, ValueKey key) throws IOException, InterruptedException {
-        long since = leases.now();
-        while (true) {
-            List<NodeId> candidates = awaitWorkers(key);
-            Reply reply = upload.toFirstOf(candidates).reply();
-            if (reply.status() != Status.ABSENT
-                    || candidates.isEmpty()
-                    || !(workers.isAnyAbsent() || workers.maySoonBeAbsent(Duration.ofMillis(leases.now() - since)))) {
-                return reply;
-            }
-            Thread.sleep(PAUSE);
-        }
+    private Upload upload(ValueKey key, Pieces pieces) {
+        return new Upload(workers, new Offer(key.text(), lifetime(), Optional.empty()), key.bytes(), pieces);
+    }
+
+    /// Another upload of an open share, if its original is still known.
+    Optional<Upload> uploadOf(ValueKey key) {
+        return Optional.ofNullable(originals.get(key.text()))
+                .map(SoftReference::get)
+                .map(pieces -> upload(key, pieces));
     }
 
     Optional<Long> checksumOf(String key) {
@@ -186,6 +190,7 @@ public final class OwnedShares {
                     .anyMatch(answer -> answer instanceof Outcome.Success(var found) && found > 0);
             if (isKept) {
                 open.remove(claim);
+                originals.remove(claim.key());
             }
             return isKept;
         } finally {
@@ -198,6 +203,7 @@ public final class OwnedShares {
         if (!open.remove(claim)) {
             return;
         }
+        originals.remove(claim.key());
         leases.end(ValueKey.parse(claim.key()));
         try {
             var _ = workers.askAll(BlobFunctionsCalls.renew(List.of(claim), Duration.ZERO));

@@ -8,6 +8,7 @@ import dev.hypha.blobs.internal.Reply.Status;
 import dev.hypha.blobs.internal.transfer.Pieces;
 import dev.hypha.blobs.internal.transfer.Workers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -16,11 +17,34 @@ import java.util.Optional;
 /// Sends a blob to the first of some workers that takes it. Senders push, because nobody can call a client or a node
 /// that drains.
 record Upload(Workers workers, Offer offer, long bytes, Pieces pieces) {
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
     /// How an upload has ended.
     ///
     /// @param reply `REFUSED` if any worker has refused and none keeps it; `ABSENT` if none has answered
     /// @param keeper the worker that keeps the value
     record Result(Reply reply, Optional<NodeId> keeper) {}
+
+    /// The workers for the next attempt.
+    interface Candidates {
+        List<NodeId> get() throws InterruptedException;
+    }
+
+    /// Begins anew after a break, as long as a connection has a grace.
+    Reply throughBreaks(Candidates next) throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        while (true) {
+            List<NodeId> candidates = next.get();
+            Reply reply = toFirstOf(candidates).reply();
+            Duration failing = Duration.ofNanos(System.nanoTime() - begun);
+            if (reply.status() != Status.ABSENT
+                    || candidates.isEmpty()
+                    || !(workers.isAnyAbsent() || workers.maySoonBeAbsent(failing))) {
+                return reply;
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
 
     /// @throws IOException if the pieces cannot be read
     Result toFirstOf(List<NodeId> candidates) throws IOException, InterruptedException {

@@ -95,6 +95,12 @@ public interface NodeBridge {
     /// takes calls.
     void slowStart(boolean enabled);
 
+    /// Sets whether workers may be unable to reach each other. Called before the node listens or connects.
+    void partialMesh(boolean isPartial);
+
+    /// Whether workers may be unable to reach each other, while clients reach all of them.
+    boolean isPartialMesh();
+
     /// All that the node holds for calls, such as slots, credit and entries of tables. It is empty at rest.
     Map<String, Long> held();
 

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.core.internal.bridge.OutputBuffer;
-import java.io.BufferedInputStream;
-import java.io.Closeable;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -19,8 +17,9 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +29,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /// The parent of a worker on a host. Its first carrier is its own input and output. Later ones come through
 /// [RelayMain] to a port of loopback, so that not even a crash leaves a file.
 ///
-/// It ends with its worker after a farewell, or when the command has been silent for too long.
+/// It ends with its worker after a farewell, or when the command has been silent for too long. It passes SIGTERM on, and
+/// stays while the worker drains, whose calls may travel through it.
 public final class KeeperMain {
     /// `host.sh` puts this before the names of variables that are meant for the worker's JVM, and not for this one.
     private static final String HIDDEN = "FOR_HYPHA_WORKER_";
@@ -38,26 +38,34 @@ public final class KeeperMain {
     private static final Duration SECRET_MAX = Duration.ofSeconds(30);
     private static final int STRANGERS_MAX = 16;
 
+    /// How long the command may take to confirm the end of a worker that was stopped.
+    private static final Duration LAST_WORD_MAX = Duration.ofSeconds(2);
+
     private final Process worker;
+    private final boolean outlivesCarrier;
     private final PrintWriter input;
     private final OutputBuffer printed = new OutputBuffer(System::nanoTime);
     private final KeptOutput kept = new KeptOutput();
     private final AtomicLong missedHeartbeats = new AtomicLong();
     private final CountDownLatch ending = new CountDownLatch(1);
     private final Semaphore strangers = new Semaphore(STRANGERS_MAX);
-    private final AtomicReference<Closeable> carrier = new AtomicReference<>(OutputStream.nullOutputStream());
+    private final AtomicReference<Optional<CarrierSession>> carrier = new AtomicReference<>(Optional.empty());
 
-    private KeeperMain(Process worker) {
+    private KeeperMain(Process worker, boolean outlivesCarrier) {
         this.worker = worker;
+        this.outlivesCarrier = outlivesCarrier;
         input = new PrintWriter(worker.getOutputStream(), true, UTF_8);
     }
 
     /// The arguments of `java` that start a keeper.
     ///
+    /// @param outlivesCarrier whether the command can come back on another carrier
     /// @param ofWorker those that start its worker
-    public static List<String> javaArguments(String hyphaJars, Duration grace, List<String> ofWorker) {
+    public static List<String> javaArguments(
+            String hyphaJars, Duration grace, boolean outlivesCarrier, List<String> ofWorker) {
         List<String> arguments = smallJvm(hyphaJars, KeeperMain.class);
         arguments.add(Long.toString(WorkerMain.missedHeartbeatsMax(grace)));
+        arguments.add(Boolean.toString(outlivesCarrier));
         arguments.addAll(ofWorker);
         return arguments;
     }
@@ -71,7 +79,7 @@ public final class KeeperMain {
 
     /// Starts the worker before all else, because the user waits for that.
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(Arrays.copyOfRange(arguments, 1, arguments.length)).redirectErrorStream(true);
         builder.command()
                 .set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
         for (String name : System.getenv().keySet()) {
@@ -82,7 +90,7 @@ public final class KeeperMain {
                                 builder.environment().remove(name));
             }
         }
-        new KeeperMain(builder.start()).run(Long.parseLong(arguments[0]));
+        new KeeperMain(builder.start(), Boolean.parseBoolean(arguments[1])).run(Long.parseLong(arguments[0]));
     }
 
     private void run(long missedHeartbeatsMax) throws IOException, InterruptedException {
@@ -94,6 +102,7 @@ public final class KeeperMain {
                             Long.toString(ProcessHandle.current().pid()),
                             Integer.toString(server.getLocalPort())));
             StreamThread.start("worker", this::followWorker);
+            Runtime.getRuntime().addShutdownHook(StreamThread.unstarted("stop", this::stopWorker));
             StreamThread.start("carrier", () -> serveFirst(server));
             while (!ending.await(WorkerMain.HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS)) {
                 if (missedHeartbeats.incrementAndGet() > missedHeartbeatsMax) {
@@ -105,6 +114,12 @@ public final class KeeperMain {
                 worker.toHandle().destroyForcibly();
             }
         }
+    }
+
+    private void stopWorker() throws InterruptedException {
+        worker.toHandle().destroy();
+        worker.waitFor();
+        var _ = ending.await(LAST_WORD_MAX.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void followWorker() throws InterruptedException {
@@ -128,14 +143,13 @@ public final class KeeperMain {
     }
 
     private void serveFirst(ServerSocket server) throws IOException {
-        try {
-            Note secret = Note.read(System.in, OutputStream.nullOutputStream());
-            byte[] expected = secret.line().getBytes(UTF_8);
-            StreamThread.start("accept", () -> accept(server, expected));
-            serve(System.in, new FileOutputStream(FileDescriptor.out));
+        try (CarrierSession first = session(System.in, new FileOutputStream(FileDescriptor.out))) {
+            byte[] secret = first.read(OutputStream.nullOutputStream()).line().getBytes(UTF_8);
+            StreamThread.start("accept", () -> accept(server, secret));
+            serve(first);
         } finally {
-            if (!kept.wasConfirmed()) {
-                end(); // the command may not know where to find this keeper
+            if (!outlivesCarrier || !kept.wasConfirmed()) { // without that, the command cannot find this keeper
+                end();
             }
         }
     }
@@ -147,7 +161,10 @@ public final class KeeperMain {
             StreamThread.start("carrier", () -> {
                 try (socket) {
                     if (beginsWith(socket, secret)) {
-                        serve(new BufferedInputStream(socket.getInputStream()), socket.getOutputStream());
+                        socket.setTcpNoDelay(true);
+                        try (CarrierSession next = session(socket.getInputStream(), socket.getOutputStream())) {
+                            serve(next);
+                        }
                     }
                 }
             });
@@ -166,12 +183,16 @@ public final class KeeperMain {
         }
     }
 
+    private CarrierSession session(InputStream in, OutputStream out) {
+        return CarrierSession.ofKeeper(in, out, () -> missedHeartbeats.set(0));
+    }
+
     /// Reads on when writing has failed, because the farewell of a killed program comes after that.
-    private void serve(InputStream in, OutputStream out) throws IOException {
-        carrier.getAndSet(out).close();
-        StreamThread.start("notes", () -> sendNotes(out));
+    private void serve(CarrierSession session) throws IOException {
+        carrier.getAndSet(Optional.of(session)).ifPresent(CarrierSession::close);
+        StreamThread.start("notes", () -> sendNotes(session));
         while (true) {
-            Note note = Note.read(in, OutputStream.nullOutputStream());
+            Note note = session.read(OutputStream.nullOutputStream());
             missedHeartbeats.set(0);
             kept.confirm(note.number());
             switch (note.kind()) {
@@ -183,11 +204,11 @@ public final class KeeperMain {
         }
     }
 
-    private void sendNotes(OutputStream out) throws IOException, InterruptedException {
+    private void sendNotes(CarrierSession session) throws InterruptedException {
         long sent = 0;
-        while (Objects.equals(carrier.get(), out)) {
+        while (carrier.get().equals(Optional.of(session))) {
             Note next = kept.after(sent, WorkerMain.HEARTBEAT);
-            next.writeTo(out);
+            session.send(next);
             sent = next.number();
         }
     }

@@ -3,6 +3,7 @@ package dev.hypha.cli.internal.run.keeper;
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import java.time.Duration;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -13,20 +14,26 @@ final class KeptOutput {
     /// About the bytes that a note takes beside its text, so that empty lines are bounded too.
     private static final int NOTE_SIZE = 128;
 
-    private final NavigableMap<Long, Note> notes = new TreeMap<>();
+    /// The command holds this much for each worker while its terminal is blocked.
+    private static final int UNCONFIRMED_MAX = 2 << 20;
+
+    /// @param start the size of all earlier notes
+    private record Kept(Note note, long start) {}
+
+    private final NavigableMap<Long, Kept> notes = new TreeMap<>();
     private long last;
-    private long size;
+    private long end;
 
     synchronized void add(Note.Kind kind, String text) {
         last++;
-        notes.put(last, new Note(kind, last, text));
-        size += NOTE_SIZE + text.length();
+        notes.put(last, new Kept(new Note(kind, last, text), end));
+        end += NOTE_SIZE + text.length();
         notifyAll();
     }
 
     /// Without room the lines stay in their buffer, which drops and counts further ones.
     synchronized void takeIfRoom(OutputBuffer buffer) {
-        if (size < SIZE_MAX) {
+        if (end - confirmedSize() < SIZE_MAX) {
             take(buffer);
         }
     }
@@ -42,9 +49,14 @@ final class KeptOutput {
     }
 
     synchronized void confirm(long number) {
-        while (!notes.isEmpty() && notes.firstKey() <= number) {
-            size -= NOTE_SIZE + notes.pollFirstEntry().getValue().text().length();
+        if (!notes.isEmpty() && notes.firstKey() <= number) {
+            notes.headMap(number, true).clear();
+            notifyAll();
         }
+    }
+
+    private long confirmedSize() {
+        return notes.isEmpty() ? end : notes.firstEntry().getValue().start();
     }
 
     /// Whether the command has confirmed any note. The first is the keeper's address.
@@ -55,10 +67,16 @@ final class KeptOutput {
     /// The first kept note after a number, or a sign of life if none comes in time.
     @SuppressWarnings("WaitNotInLoop") // an early sign of life does no harm
     synchronized Note after(long number, Duration patience) throws InterruptedException {
-        if (notes.higherKey(number) == null) {
+        if (next(number).isEmpty()) {
             TimeUnit.NANOSECONDS.timedWait(this, patience.toNanos());
         }
+        return next(number).orElseGet(() -> new Note(Note.Kind.ALIVE, number, ""));
+    }
+
+    private Optional<Note> next(long number) {
         var next = notes.higherEntry(number);
-        return next == null ? new Note(Note.Kind.ALIVE, number, "") : next.getValue();
+        return next == null || next.getValue().start() - confirmedSize() >= UNCONFIRMED_MAX
+                ? Optional.empty()
+                : Optional.of(next.getValue().note());
     }
 }

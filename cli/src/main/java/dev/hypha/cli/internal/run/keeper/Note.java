@@ -3,13 +3,13 @@ package dev.hypha.cli.internal.run.keeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /// One line between the command and a keeper. Both have the same jars. It ends with a checksum,
 /// because a carrier that breaks in the middle of a line completes that with its own message.
 ///
-/// @param number from the keeper, the position in its output, from 1; from the command, the last one received
+/// @param number from the keeper, the position in its output, from 1; from the command, the last one that it has dealt with
 public record Note(Kind kind, long number, String text) {
     /// Needs no number, so that a shell can send it after the command's death.
     public static final Note FAREWELL = new Note(Kind.FAREWELL, 0, "");
@@ -50,23 +50,25 @@ public record Note(Kind kind, long number, String text) {
 
     public void writeTo(OutputStream out) throws IOException {
         out.write(line().concat("\n").getBytes(UTF_8));
-        out.flush();
     }
 
-    /// Reads the next note that is whole.
+    /// The note that ends a line, if it is whole.
     ///
-    /// @param others gets what the carrier itself prints
-    /// @throws java.io.EOFException if there is none
-    public static Note read(InputStream in, OutputStream others) throws IOException {
-        while (true) {
-            String line = MarkedLines.next(in, MARK, others);
-            int last = line.lastIndexOf(' ');
-            String body = line.substring(0, Math.max(0, last));
-            String[] fields = body.split(" ", 3);
-            if (fields.length == 3 && line.substring(last + 1).equals(checksum(body))) {
-                return new Note(Kind.valueOf(fields[0]), Long.parseLong(fields[1]), fields[2]);
-            }
+    /// @param others gets what comes before it, or a line without one
+    static Optional<Note> inLine(String line, OutputStream others) throws IOException {
+        int at = line.indexOf(MARK);
+        if (at < 0) {
+            others.write(line.concat("\n").getBytes(UTF_8));
+            return Optional.empty();
         }
+        others.write(line.substring(0, at).getBytes(UTF_8));
+        String marked = line.substring(at + MARK.length()).strip();
+        int last = marked.lastIndexOf(' ');
+        String body = marked.substring(0, Math.max(0, last));
+        String[] fields = body.split(" ", 3);
+        return fields.length == 3 && marked.substring(last + 1).equals(checksum(body))
+                ? Optional.of(new Note(Kind.valueOf(fields[0]), Long.parseLong(fields[1]), fields[2]))
+                : Optional.empty();
     }
 
     private static String checksum(String body) {

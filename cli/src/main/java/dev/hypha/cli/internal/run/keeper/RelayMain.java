@@ -28,6 +28,7 @@ public final class RelayMain {
                         it.info().user().equals(ProcessHandle.current().info().user()));
         if (keeper.isEmpty() || !relay(keeper.get(), Integer.parseInt(arguments[1]))) {
             new Note(Note.Kind.GONE, 0, "").writeTo(System.out);
+            System.out.flush();
         }
     }
 

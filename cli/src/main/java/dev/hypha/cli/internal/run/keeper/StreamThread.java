@@ -11,7 +11,13 @@ final class StreamThread {
     private StreamThread() {}
 
     static Thread start(String name, Work work) {
-        return Thread.ofPlatform().daemon().name("hypha-keeper-".concat(name)).start(() -> {
+        Thread thread = unstarted(name, work);
+        thread.start();
+        return thread;
+    }
+
+    static Thread unstarted(String name, Work work) {
+        return Thread.ofPlatform().daemon().name("hypha-keeper-".concat(name)).unstarted(() -> {
             try {
                 work.run();
             } catch (IOException | InterruptedException e) {

@@ -3,6 +3,7 @@ package dev.hypha.cli.internal.run.report;
 /// Why a program or a worker cannot start. Its message is for the user, and has the remedy.
 public final class LaunchException extends RuntimeException {
     private static final long serialVersionUID = 1;
+    private static final String OF_SCHEDULER = "HYP-LAUNCH-008 ";
 
     private final boolean mayPass;
 
@@ -27,12 +28,26 @@ public final class LaunchException extends RuntimeException {
         return new LaunchException("HYP-LAUNCH-003 " + problem, false);
     }
 
-    public static LaunchException ofPort(String problem) {
-        return new LaunchException("HYP-LAUNCH-004 " + problem, false);
-    }
-
     public static LaunchException ofAllWorkers(String problem) {
         return new LaunchException("HYP-LAUNCH-005 " + problem, false);
+    }
+
+    public static LaunchException ofScheduler(String problem) {
+        return new LaunchException(OF_SCHEDULER + problem, false);
+    }
+
+    public static LaunchException ofSilentScheduler(String problem) {
+        return new LaunchException(OF_SCHEDULER + problem, true);
+    }
+
+    /// The same, but not worth another attempt.
+    public static LaunchException finalOf(LaunchException problem) {
+        return new LaunchException(String.valueOf(problem.getMessage()), false);
+    }
+
+    /// Whether each host would report the same.
+    public boolean concernsAllHosts() {
+        return String.valueOf(getMessage()).startsWith(OF_SCHEDULER);
     }
 
     /// Whether trying again makes sense. Repeating a refused login could get the user locked out.

@@ -1,13 +1,14 @@
 package dev.hypha.cli.internal.run.ssh;
 
-import dev.hypha.cli.internal.run.report.LaunchException;
-import dev.hypha.cli.internal.run.workers.Carrier;
-import java.io.BufferedReader;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.cli.internal.support.DisplayText;
+import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
-import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A host of `--ssh`, and how the system's `ssh` is called for it.
+/// A host of `--ssh`.
 ///
 /// @param name that of its worker
 /// @param arguments those of `ssh` that choose the host
@@ -29,27 +30,16 @@ public record SshTarget(String name, List<String> arguments) {
 
     private static final int NAME_LENGTH_MAX = 100;
 
-    /// Hosts start in parallel and again in the background, so `ssh` cannot ask questions. A link that hangs ends after
-    /// about 20 seconds. As a master, it would take the user's other logins with it when it ends.
-    private static final List<String> OPTIONS = List.of(
-            "-T",
-            "-oBatchMode=yes",
-            "-oConnectTimeout=10",
-            "-oServerAliveInterval=5",
-            "-oServerAliveCountMax=3",
-            "-oControlMaster=no",
-            "-oRemoteCommand=none",
-            "-oClearAllForwardings=yes");
-
-    /// Reads a list with commas. The second worker of a host `big` is `big-2`.
+    /// Reads a list with commas, in which `@FILE` stands for the hosts of a file. The second worker of a host `big` is
+    /// `big-2`.
+    ///
+    /// @throws IllegalArgumentException if a host is malformed, or a file cannot be read
     public static List<SshTarget> parse(String hosts, Optional<Path> config) {
         Map<String, SshTarget> targets = new LinkedHashMap<>();
-        for (String each : hosts.split(",", -1)) {
-            Matcher parts = FORM.matcher(each.strip());
-            if (!parts.matches()) {
-                throw new IllegalArgumentException("'" + each
-                        + "' is no host for --ssh; write big-1, ann@big-2 or big-3:2222, with commas between them");
-            }
+        for (Matcher parts : Stream.of(hosts.split(",", -1))
+                .map(String::strip)
+                .flatMap(each -> each.startsWith("@") ? read(each.substring(1)) : Stream.of(match(each, "")))
+                .toList()) {
             String host = parts.group("host") != null ? parts.group("host") : parts.group("ipv6");
             List<String> arguments = new ArrayList<>();
             config.ifPresent(file -> arguments.addAll(List.of("-F", file.toString())));
@@ -63,6 +53,46 @@ public record SshTarget(String name, List<String> arguments) {
         return List.copyOf(targets.values());
     }
 
+    private static Matcher match(String host, String place) {
+        Matcher parts = FORM.matcher(host);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(place + "'" + DisplayText.line(host)
+                    + "' is no host for --ssh; write big-1, ann@big-2 or big-3:2222, with commas between them");
+        }
+        return parts;
+    }
+
+    /// A line has one host, or several with commas. Spaces separate nothing, because the lists of other tools have
+    /// addresses and numbers of slots behind them.
+    private static Stream<Matcher> read(String file) {
+        List<Matcher> hosts = new ArrayList<>();
+        List<String> lines = lines(file);
+        for (int line = 0; line < lines.size(); line++) {
+            for (String each : lines.get(line).replaceFirst("#.*", "").split(",", -1)) {
+                if (!each.isBlank()) {
+                    hosts.add(match(each.strip(), file + ", line " + (line + 1) + ": "));
+                }
+            }
+        }
+        if (hosts.isEmpty()) {
+            throw new IllegalArgumentException(file + " names no host; write one on each line");
+        }
+        return hosts.stream();
+    }
+
+    private static List<String> lines(String file) {
+        try {
+            Path path = Path.of(file.replaceFirst("^~(?=/)", Matcher.quoteReplacement(System.getProperty("user.home"))));
+            return new String(TextFiles.utf8(Files.readAllBytes(path)), UTF_8)
+                    .replace('\u00a0', ' ')
+                    .lines()
+                    .toList();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "the list of hosts " + file + " cannot be read (" + FileTrouble.of(e) + ")", e);
+        }
+    }
+
     private static String freeName(String host, Set<String> taken) {
         String first =
                 host.substring(0, Math.min(host.length(), NAME_LENGTH_MAX)).replace(':', '_');
@@ -71,59 +101,5 @@ public record SshTarget(String name, List<String> arguments) {
             name = first + "-" + number;
         }
         return name;
-    }
-
-    /// Starts `sh` on the host. These words mean the same in every login shell.
-    Carrier startShell() {
-        try {
-            return Carrier.startWithFarewell(ssh(OPTIONS, List.of("exec sh")));
-        } catch (IOException e) {
-            throw noClient(String.valueOf(e.getMessage()));
-        }
-    }
-
-    /// The address at which this machine reaches the host. Behind NAT, the host does not know it.
-    ///
-    /// @param own the address at which the host has taken the SSH connection
-    String address(String own) throws IOException {
-        Map<String, String> settings = new HashMap<>();
-        try (BufferedReader lines = new ProcessBuilder(ssh(List.of("-G"), List.of()))
-                .redirectErrorStream(true)
-                .start()
-                .inputReader()) {
-            lines.lines()
-                    .map(line -> line.split(" ", 2))
-                    .forEach(words -> settings.put(words[0], words[words.length - 1]));
-        }
-        if (settings.containsKey("proxyjump") || settings.containsKey("proxycommand")) {
-            return own;
-        }
-        List<InetAddress> dialled = List.of(InetAddress.getAllByName(settings.getOrDefault("hostname", own)));
-        return dialled.contains(InetAddress.getByName(own))
-                ? own
-                : dialled.getFirst().getHostAddress();
-    }
-
-    private List<String> ssh(List<String> options, List<String> remoteCommand) {
-        return Stream.of(List.of("ssh"), options, arguments, remoteCommand)
-                .flatMap(List::stream)
-                .toList();
-    }
-
-    static LaunchException noClient(String cause) {
-        return LaunchException.ofLogin("ssh cannot be started (" + cause + "); install the client of OpenSSH");
-    }
-
-    /// Explains why `ssh` has ended.
-    LaunchException failure(String said) {
-        String login = "'ssh " + String.join(" ", arguments) + "'";
-        if (said.contains("Host key verification failed")) {
-            return LaunchException.ofLogin(
-                    "its host key is unknown or has changed; run " + login + " once, and check the key");
-        } else if (said.contains("Permission denied") || said.contains("authentication failures")) {
-            return LaunchException.ofLogin("the login is refused (" + said + "); " + login
-                    + " must work without a question, so use ssh-copy-id or ssh-add");
-        }
-        return LaunchException.ofSilentHost("SSH has failed (" + said + "); try " + login);
     }
 }

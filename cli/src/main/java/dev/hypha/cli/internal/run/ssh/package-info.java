@@ -1,4 +1,4 @@
-/// Starts a worker on a host that has only SSH and a POSIX shell. Start at [SshHost]; `host.sh` is the other end.
+/// Gives shells through the system's `ssh`. Start at [SshMachine].
 @NullMarked
 package dev.hypha.cli.internal.run.ssh;
 

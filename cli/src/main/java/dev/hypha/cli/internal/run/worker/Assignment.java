@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /// @param credentials also give the names of the worker and of its cluster
 /// @param address the one at which others reach its host
 /// @param grace how long it waits for a connection that has broken
+/// @param traits for placement
 /// @param settings for the program's setups
 /// @param properties system properties that its command line lacks
 public record Assignment(
@@ -31,9 +32,13 @@ public record Assignment(
         Endpoint listen,
         String address,
         Duration grace,
+        Traits traits,
         Map<String, String> settings,
         Map<String, String> properties) {
     private static final String SOURCE = "the worker's input";
+
+    /// What `--label` and `--resource` say of one worker.
+    public record Traits(Map<String, String> labels, Map<String, Long> resources) {}
 
     /// One line. Both ends have the same jars, so it needs no version.
     public String line() {
@@ -44,9 +49,9 @@ public record Assignment(
                 listen.toString(),
                 address,
                 grace.toString()));
-        for (Map<String, String> each : List.of(settings, properties)) {
+        for (Map<String, ?> each : List.of(traits.labels(), traits.resources(), settings, properties)) {
             fields.add(Integer.toString(each.size()));
-            each.forEach((name, value) -> fields.addAll(List.of(name, value)));
+            each.forEach((name, value) -> fields.addAll(List.of(name, value.toString())));
         }
         return fields.stream().map(each -> URLEncoder.encode(each, UTF_8)).collect(Collectors.joining(" "));
     }
@@ -63,7 +68,11 @@ public record Assignment(
         Endpoint listen = Endpoint.parse(fields.next());
         String address = fields.next();
         Duration grace = Duration.parse(fields.next());
-        return new Assignment(credentials, listen, address, grace, mapOf(fields), mapOf(fields));
+        Map<String, String> labels = mapOf(fields);
+        Map<String, Long> resources = new HashMap<>();
+        mapOf(fields).forEach((name, amount) -> resources.put(name, Long.valueOf(amount)));
+        return new Assignment(
+                credentials, listen, address, grace, new Traits(labels, resources), mapOf(fields), mapOf(fields));
     }
 
     private static Map<String, String> mapOf(Iterator<String> fields) {

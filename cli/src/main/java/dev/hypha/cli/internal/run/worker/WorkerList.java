@@ -8,11 +8,16 @@ import dev.hypha.core.NodeOptions;
 import dev.hypha.discovery.Discovery;
 import dev.hypha.security.tls.MutualTls;
 import dev.hypha.security.tls.TlsCredentials;
+import dev.hypha.transport.Endpoint;
+import dev.hypha.transport.TransportOptions;
+import dev.hypha.transport.Transports;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,60 +25,93 @@ import java.util.stream.Stream;
 /// successor replaces it, so that calls wait for it. Thread safe.
 public final class WorkerList {
     /// How long a call waits while no worker that may run it is there: enough for a host to boot.
-    private static final Duration OUTAGE_MAX = Duration.ofMinutes(10);
+    public static final Duration OUTAGE_MAX = Duration.ofMinutes(10);
 
-    private final Map<String, String> endpoints = new TreeMap<>();
-    private final Map<Discovery, Discovery.Listener> listeners = new HashMap<>();
+    /// One worker.
+    ///
+    /// @param advertised where the user's machine would reach it
+    /// @param inner where its own network does
+    public record Entry(String name, Endpoint.Tcp advertised, Endpoint.Tcp inner) {}
+
+    private record Listed(Entry entry, Route route) {}
+
+    private final Map<String, Listed> workers = new TreeMap<>();
+    private final Map<Discovery, Runnable> followers = new HashMap<>();
 
     /// Describes a worker or a client that follows this list. No worker is fenced, because there is only one program.
-    public ClusterRuntimeBuilder newMember(TlsCredentials credentials) {
-        return ClusterRuntime.builder()
+    ///
+    /// @param isOnHosts whether the workers are on other machines than the program
+    /// @param outageMax how long its calls wait for a worker
+    public ClusterRuntimeBuilder newMember(TlsCredentials credentials, boolean isOnHosts, Duration outageMax) {
+        ClusterRuntimeBuilder member = ClusterRuntime.builder()
                 .security(MutualTls.of(credentials))
                 .discovery(Follower::new)
                 .fencing(FencingPolicy.OFF)
-                .options(NodeOptions.DEFAULT.withPlacementTimeout(OUTAGE_MAX));
+                .options(NodeOptions.DEFAULT.withPlacementTimeout(outageMax));
+        return isOnHosts
+                ? member.partialMesh()
+                        .transport(security ->
+                                new RoutedTransport(Transports.open(TransportOptions.DEFAULTS, security), this::routeTo))
+                : member;
     }
 
-    public synchronized void put(String worker, String endpoint) {
-        if (!endpoint.equals(endpoints.put(worker, endpoint))) {
-            listeners.values().forEach(this::tell);
-        }
+    private synchronized Optional<Route> routeTo(Endpoint advertised) {
+        return workers.values().stream()
+                .filter(each -> each.entry.advertised().equals(advertised))
+                .map(Listed::route)
+                .findAny();
     }
 
-    /// The list as one line, for [#read] in another process.
+    /// Adds a worker, or replaces its predecessor.
+    public synchronized void put(Entry worker, Route route) {
+        workers.put(worker.name(), new Listed(worker, route));
+        followers.values().forEach(Runnable::run);
+    }
+
+    /// The list as one line, for [#read] in another process. An inner endpoint that hosts of two networks have in
+    /// common would lead to the wrong one.
     public synchronized String line() {
-        return endpoints.entrySet().stream()
-                .map(each -> each.getKey() + "=" + each.getValue())
+        List<Entry> all = workers.values().stream().map(Listed::entry).toList();
+        Map<Endpoint.Tcp, Long> uses = all.stream().collect(Collectors.groupingBy(Entry::inner, Collectors.counting()));
+        return all.stream()
+                .map(each -> each.name() + "=" + each.advertised() + "="
+                        + (uses.getOrDefault(each.inner(), 0L) > 1 ? each.advertised() : each.inner()))
                 .collect(Collectors.joining(" "));
     }
 
-    void read(String line) {
+    synchronized void read(String line, Function<Entry, Route> routes) {
         Stream.of(line.split(" "))
-                .map(each -> each.split("=", 2))
-                .filter(parts -> parts.length == 2)
-                .forEach(parts -> put(parts[0], parts[1]));
+                .map(each -> each.split("=", 3))
+                .filter(parts -> parts.length == 3)
+                .map(parts -> new Entry(parts[0], tcp(parts[1]), tcp(parts[2])))
+                .filter(each -> !workers.containsKey(each.name())
+                        || !workers.get(each.name()).entry.equals(each))
+                .forEach(each -> put(each, routes.apply(each)));
     }
 
-    private void tell(Discovery.Listener listener) {
-        listener.found(endpoints.entrySet().stream()
-                .map(each ->
-                        new Discovery.Candidate(each.getValue(), Optional.of(new NodeId(each.getKey())), "hypha run"))
-                .collect(Collectors.toSet()));
+    private static Endpoint.Tcp tcp(String text) {
+        return (Endpoint.Tcp) Endpoint.parse(text);
     }
 
     private final class Follower implements Discovery {
         @Override
         public void start(Discovery.Self self, Discovery.Listener listener) {
+            Runnable tell = () -> listener.found(workers.values().stream()
+                    .map(Listed::entry)
+                    .filter(each -> !each.name().equals(self.node().name()))
+                    .map(each -> new Discovery.Candidate(
+                            each.advertised().toString(), Optional.of(new NodeId(each.name())), "hypha run"))
+                    .collect(Collectors.toSet()));
             synchronized (WorkerList.this) {
-                listeners.put(this, listener);
-                tell(listener);
+                followers.put(this, tell);
+                tell.run();
             }
         }
 
         @Override
         public void close() {
             synchronized (WorkerList.this) {
-                listeners.remove(this);
+                followers.remove(this);
             }
         }
     }

@@ -17,6 +17,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,14 +35,25 @@ import org.jspecify.annotations.Nullable;
 /// 2. the endpoints of all workers, at least once in each [#HEARTBEAT];
 /// 3. [#FINISH], if the program has returned.
 ///
-/// It ends at the end of its input, and when that stays silent beyond the grace, as on a link that hangs.
+/// It ends at the end of its input, and when that stays silent beyond the grace, as on a link that hangs. A worker of a
+/// scheduler drains at SIGTERM.
 public final class WorkerMain {
     public static final String READY = "hypha-run: ready at port ";
+
+    /// What it prints before the name of a worker to which it cannot connect.
+    public static final String CANNOT_REACH = "hypha-run: cannot reach ";
+
     public static final String FINISH = "finish";
     public static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
-    /// The property that is true where the working folder is not the program's.
+    /// The property that is true on another machine than the program's.
     public static final String ON_HOST = "hypha.run.on-host";
+
+    /// The property that is true where the working folder is not the program's.
+    public static final String OWN_FOLDER = "hypha.run.own-folder";
+
+    /// The property with the seconds that calls get after SIGTERM.
+    public static final String DRAIN_SECONDS = "hypha.run.drain-seconds";
 
     /// The exit code after silence.
     public static final int DESERTED = 75;
@@ -64,12 +76,15 @@ public final class WorkerMain {
     private static final Duration FINISH_PAUSE = Duration.ofMillis(20);
 
     private final BufferedReader input = new BufferedReader(new InputStreamReader(takeInput(), UTF_8));
+    /// The program may replace `System.out`.
+    private final PrintStream output = System.out;
     private final AtomicInteger missedHeartbeats = new AtomicInteger();
     private final CompletableFuture<String> assignment = new CompletableFuture<>();
     private final WorkerList workers = new WorkerList();
     private final WrittenFiles files = new WrittenFiles(Path.of("").toAbsolutePath(), Instant.now());
     private volatile Optional<ClusterRuntime> node = Optional.empty();
     private volatile Duration grace = Duration.ZERO;
+    private volatile boolean isEnding;
 
     private WorkerMain() {}
 
@@ -127,12 +142,13 @@ public final class WorkerMain {
     }
 
     /// Leaves functions an empty input, so that neither they nor the tools that they start take the heartbeats. Java
-    /// cannot move a file descriptor, so `cat` takes it over, and closing the original makes it `/dev/null`.
+    /// cannot move a file descriptor, so `cat` takes it over, and closing the original makes it `/dev/null`. Slurm sends
+    /// SIGTERM to each process of a job, and the input must outlast that.
     private static InputStream takeInput() {
         InputStream original = System.in;
         System.setIn(InputStream.nullInputStream());
         try {
-            Process relay = new ProcessBuilder("cat")
+            Process relay = new ProcessBuilder("/bin/sh", "-c", "trap '' TERM; exec cat")
                     .redirectInput(ProcessBuilder.Redirect.INHERIT)
                     .start();
             original.close();
@@ -143,7 +159,7 @@ public final class WorkerMain {
     }
 
     private void run() {
-        Runtime.getRuntime().addShutdownHook(new Thread(WorkerMain::killChildren, "hypha-run-children"));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::shutDown, "hypha-run-shutdown"));
         new BackgroundLoop(Thread.ofPlatform().name("hypha-run-input"), this::readLine).start();
         new BackgroundLoop(Thread.ofPlatform().name("hypha-run-silence"), this::countSilence).start();
         try {
@@ -157,7 +173,7 @@ public final class WorkerMain {
             ClusterRuntime started = start(given);
             node = Optional.of(started);
             ErrorGuard.whenFatal((_, _) -> end(1));
-            System.out.println(READY + ((Endpoint.Tcp) started.endpoint().orElseThrow()).port());
+            output.println(READY + ((Endpoint.Tcp) started.endpoint().orElseThrow()).port());
         } catch (IOException | RuntimeException | Error e) {
             System.err.println(
                     String.valueOf(e.getMessage()).startsWith("HYP-")
@@ -169,13 +185,15 @@ public final class WorkerMain {
 
     private ClusterRuntime start(Assignment given) {
         grace = given.grace();
-        ClusterRuntimeBuilder builder = workers.newMember(given.credentials())
+        ClusterRuntimeBuilder builder = workers.newMember(given.credentials(), Boolean.getBoolean(ON_HOST), WorkerList.OUTAGE_MAX)
                 .reconnectGrace(grace)
                 .listen(given.listen())
                 .advertise(new Endpoint.Tcp(given.address(), 0).toString())
                 .policy(RunPolicy.get())
                 .setupsOnClassPath();
         given.settings().forEach(builder::setting);
+        given.traits().labels().forEach(builder::label);
+        given.traits().resources().forEach(builder::resource);
         return builder.start();
     }
 
@@ -188,7 +206,7 @@ public final class WorkerMain {
             awaitDetachedCalls();
             end(0);
         } else if (!assignment.complete(line)) {
-            workers.read(line);
+            workers.read(line, other -> new RouteBetweenWorkers(other, () -> output.println(CANNOT_REACH + other.name())));
         }
         return Duration.ZERO;
     }
@@ -221,8 +239,9 @@ public final class WorkerMain {
             Thread.ofPlatform()
                     .name("hypha-run-end")
                     .start(() -> {
+                        isEnding = true;
                         node.ifPresent(ClusterRuntime::kill);
-                        if (Boolean.getBoolean(ON_HOST)) {
+                        if (Boolean.getBoolean(OWN_FOLDER)) {
                             files.warning().ifPresent(System.err::println);
                         }
                         System.exit(exitCode);
@@ -234,6 +253,16 @@ public final class WorkerMain {
         } finally {
             Runtime.getRuntime().halt(exitCode);
         }
+    }
+
+    private void shutDown() {
+        @Nullable Long seconds = Long.getLong(DRAIN_SECONDS);
+        if (seconds != null && !isEnding) {
+            node.ifPresent(it -> {
+                var _ = it.drain(Duration.ofSeconds(seconds));
+            });
+        }
+        killChildren();
     }
 
     private static void killChildren() {

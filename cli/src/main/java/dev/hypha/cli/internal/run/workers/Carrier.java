@@ -1,72 +1,109 @@
 package dev.hypha.cli.internal.run.workers;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hypha.cli.internal.run.keeper.Note;
-import dev.hypha.core.internal.children.ProcessSessions;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
-/// A command on this machine whose streams lead to a worker, such as `ssh`, or the worker itself.
-///
-/// @param process its output has both streams
-/// @param feeder the process that takes its input, which may be the same
-public record Carrier(Process process, Process feeder) {
-    private static final String SHELL = "/bin/sh";
+/// A command on this machine whose streams lead to a host, such as `ssh`. Its input ends with [Note#FAREWELL] even if
+/// this JVM is killed, because a host could not tell that from a broken link. Windows has no shell to say it.
+public final class Carrier {
+    /// Passes the input on, says the farewell, and ends a command that then stays. Its first line is that command's id.
+    private static final String FEEDER = """
+            trap '' HUP INT QUIT TERM
+            read -r command
+            cat
+            printf '\\n%s\\n' "$1"
+            exec >&-
+            seconds=$2
+            while kill -0 "$command"; do
+                [ "$seconds" -gt 0 ] || { kill "-$3" "$command"; break; }
+                sleep 1
+                seconds=$((seconds - 1))
+            done
+            """;
 
-    /// A terminal sends these to the whole group of processes, and the farewell has yet to pass.
-    private static final String IGNORE_SIGNALS = "trap '' HUP INT QUIT TERM; ";
+    /// How a command is ended that does not end with its input.
+    public enum Ending {
+        /// It holds nothing. The farewell may have to cross a thin link first.
+        KILL(Duration.ofSeconds(30)),
+        /// It holds a job, which it frees at SIGTERM. While that is pending, it reads no input.
+        TERM(Duration.ofSeconds(2));
 
-    public static Carrier start(ProcessBuilder command) throws IOException {
-        Process process = command.redirectErrorStream(true).start();
-        return new Carrier(process, process);
-    }
+        private final Duration after;
 
-    /// Starts a command that Ctrl-C does not reach, so that no call fails while the program can still see that.
-    static Carrier startApart(ProcessBuilder command) throws IOException {
-        List<String> prefix = ProcessSessions.commandPrefix();
-        if (prefix.isEmpty() && Files.isExecutable(Path.of(SHELL))) {
-            prefix = List.of(SHELL, "-c", "trap '' HUP INT; exec \"$@\"", "sh");
+        Ending(Duration after) {
+            this.after = after;
         }
-        command.command().addAll(0, prefix);
-        return start(command);
     }
 
-    /// Starts a command whose input ends with [Note#FAREWELL], even if this JVM is killed. Otherwise a host cannot
-    /// tell the program's end from a broken link. Windows has no shell to say it.
-    public static Carrier startWithFarewell(List<String> command) throws IOException {
-        if (!Files.isExecutable(Path.of(SHELL))) {
-            return start(new ProcessBuilder(command));
+    private final Process process;
+    private final Process feeder;
+    private final Ending ending;
+    private final LastLines errors;
+
+    /// @param feeder the process that takes the command's input, which may be the same
+    Carrier(Process process, Process feeder, Ending ending) {
+        this.process = process;
+        this.feeder = feeder;
+        this.ending = ending;
+        errors = LastLines.of(process.getErrorStream());
+    }
+
+    /// Starts a command that must survive Ctrl-C for the farewell, as one of [OwnSession] does.
+    public static Carrier start(ProcessBuilder command, Ending ending) throws IOException {
+        if (!OwnSession.hasShell()) {
+            Process process = command.start();
+            return new Carrier(process, process, ending);
         }
-        ProcessBuilder farewell = new ProcessBuilder(
-                SHELL, "-c", IGNORE_SIGNALS + "cat; printf '\\n%s\\n' \"$1\"", "sh", Note.FAREWELL.line());
-        ProcessBuilder carrier = new ProcessBuilder(SHELL, "-c", IGNORE_SIGNALS + "exec \"$@\"", "sh");
-        carrier.command().addAll(command);
-        List<Process> both = ProcessBuilder.startPipeline(
-                List.of(farewell.redirectError(ProcessBuilder.Redirect.DISCARD), carrier.redirectErrorStream(true)));
-        return new Carrier(both.getLast(), both.getFirst());
-    }
-
-    /// Kills the command and its proxies. The input is closed last, so that no farewell gets through.
-    public void kill() {
-        List<ProcessHandle> proxies = process.isAlive() ? process.descendants().toList() : List.of();
-        process.toHandle().destroyForcibly();
-        proxies.forEach(ProcessHandle::destroyForcibly);
-        // A shared SSH connection hands the streams to its master, which would still pass a farewell on.
-        feeder.toHandle().destroyForcibly();
-        closeInput();
+        ProcessBuilder feeder = OwnSession.shell(
+                FEEDER, List.of(Note.FAREWELL.line(), Long.toString(ending.after.toSeconds()), ending.name()));
+        List<Process> both =
+                ProcessBuilder.startPipeline(List.of(feeder.redirectError(ProcessBuilder.Redirect.DISCARD), command));
+        Carrier carrier = new Carrier(both.getLast(), both.getFirst(), ending);
+        carrier.input().write((carrier.process.pid() + "\n").getBytes(UTF_8));
+        carrier.input().flush();
+        return carrier;
     }
 
     public OutputStream input() {
         return feeder.getOutputStream();
     }
 
-    void closeInput() {
-        try {
-            input().close();
-        } catch (IOException e) {
-            // It has ended already.
+    public InputStream output() {
+        return process.getInputStream();
+    }
+
+    /// What the command itself has printed last. It is kept apart from the output, in which it could split a line.
+    public List<String> errors() {
+        return errors.lines();
+    }
+
+    /// Returns the exit code, when [#errors] is complete.
+    public int awaitEnd() throws InterruptedException {
+        int exitCode = process.waitFor();
+        errors.awaitEnd();
+        return exitCode;
+    }
+
+    /// Ends the command and its proxies. The feeder goes too, so that no farewell gets through.
+    public void kill() {
+        if (ending == Ending.TERM) {
+            process.toHandle().destroy();
+        } else {
+            killWithChildren(process);
         }
+        // A shared SSH connection hands the streams to its master, which would still pass a farewell on.
+        killWithChildren(feeder);
+    }
+
+    private static void killWithChildren(Process parent) {
+        List<ProcessHandle> children = parent.isAlive() ? parent.descendants().toList() : List.of();
+        parent.toHandle().destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
     }
 }

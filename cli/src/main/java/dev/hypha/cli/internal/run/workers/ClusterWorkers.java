@@ -150,11 +150,6 @@ public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
         owner.ifPresent(client -> client.drain(Duration.ZERO));
     }
 
-    @Override
-    public boolean areOnThisMachine() {
-        return false;
-    }
-
     /// Their results must not pass for those of workers that have the description.
     @Override
     public Map<String, String> conditions(RunDescription run) {

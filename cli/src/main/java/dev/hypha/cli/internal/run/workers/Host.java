@@ -14,26 +14,41 @@ public interface Host {
     /// Begins what needs no program, while that is still being read. Failures show in [#start].
     default void connect() {}
 
-    /// Starts a `WorkerMain`, which then waits for its assignment.
+    /// Starts a `WorkerMain`, which then waits for its assignment. A scheduler may let this wait for any time.
     ///
     /// @param grace how long the worker outlives a broken carrier
     /// @throws dev.hypha.cli.internal.run.report.LaunchException with the cause and the remedy
     Started start(RunDescription run, Duration grace) throws IOException, InterruptedException;
 
     /// A worker that waits for its assignment.
+    sealed interface Started {
+        Addresses addresses();
+    }
+
+    /// A child of this JVM.
+    record Child(Process process, Addresses addresses) implements Started {}
+
+    /// A worker behind a keeper.
     ///
-    /// @param carrier leads to the worker's streams, or to those of its keeper
-    /// @param listen where the worker is to listen
-    /// @param address the one at which this machine reaches the host
-    /// @param wayBack present if the worker has a keeper
-    record Started(Carrier carrier, Endpoint.Tcp listen, String address, Optional<WayBack> wayBack) {}
+    /// @param roundTrip that of the carrier
+    /// @param wayBack empty if the worker ends with this carrier
+    record Kept(Carrier carrier, Addresses addresses, Duration roundTrip, Optional<WayBack> wayBack)
+            implements Started {}
+
+    /// Where a worker will be.
+    ///
+    /// @param listen where it is to listen
+    /// @param inner the address of its host in the host's own network
+    /// @param outer the one at which this machine would reach the host, which differs behind NAT
+    record Addresses(Endpoint.Tcp listen, String inner, String outer) {}
 
     /// How a keeper is reached after its carrier has broken.
     interface WayBack {
         /// Starts a `RelayMain` on the host.
         ///
         /// @param keeper its address, as it has given it
+        /// @return empty if the host is known to be gone
         /// @throws dev.hypha.cli.internal.run.report.LaunchException if the host cannot be used now
-        Carrier to(String keeper) throws IOException, InterruptedException;
+        Optional<Carrier> to(String keeper) throws IOException, InterruptedException;
     }
 }

@@ -2,18 +2,18 @@ package dev.hypha.cli.internal.run.workers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.cli.internal.run.keeper.CarrierSession;
 import dev.hypha.cli.internal.run.keeper.Note;
 import dev.hypha.cli.internal.run.report.LaunchException;
-import dev.hypha.cli.internal.run.report.WorkerOutput;
 import dev.hypha.cli.internal.run.worker.Assignment;
+import dev.hypha.cli.internal.run.worker.Route;
 import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
+import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.transport.Backoff;
-import dev.hypha.transport.Endpoint;
-import dev.hypha.transport.TransportException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,64 +40,101 @@ final class KeptWorker extends WorkerProcess {
 
     private static final String GONE = "its process has ended";
 
-    private final Host.WayBack wayBack;
-    private final WorkerOutput output;
+    private final Host.Kept started;
+    private final Duration grace;
+    private final KeeperOutput output;
     private final WorkerList list;
+    private final TunnelEntrance tunnel = new TunnelEntrance();
     private final Note secret = new Note(Note.Kind.SECRET, 0, UUID.randomUUID().toString());
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicLong carrierSilence = new AtomicLong();
     private final AtomicLong keeperSilence = new AtomicLong();
     private final Backoff pauses = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(3), new SplittableRandom());
     private volatile Carrier carrier;
-    private volatile int carrierSilenceMax = CARRIER_SILENCE_MAX;
+    private volatile CarrierSession session;
+    private volatile long carrierSilenceMax;
     private volatile Optional<String> keeper = Optional.empty();
-    private volatile long received;
+    private volatile Optional<RouteFromProgram> route = Optional.empty();
     private volatile boolean hasReturned;
     private volatile boolean isEnding;
-    /// Printing may block for any time, as behind a pager, and no note is read meanwhile.
-    private volatile boolean isPrinting;
     private volatile String cause = GONE;
 
-    KeptWorker(Carrier first, Host.WayBack wayBack, WorkerOutput output, WorkerList list) {
-        carrier = first;
-        this.wayBack = wayBack;
+    /// Used by the thread that reads.
+    private long received;
+
+    KeptWorker(Host.Kept started, Duration grace, KeeperOutput output, WorkerList list) throws IOException {
+        this.started = started;
+        this.grace = grace;
         this.output = output;
         this.list = list;
+        carrier = started.carrier();
+        session = open(carrier);
+    }
+
+    private CarrierSession open(Carrier next) {
+        carrierSilence.set(0);
+        carrierSilenceMax = started.wayBack().isPresent() ? CARRIER_SILENCE_MAX : WorkerMain.missedHeartbeatsMax(grace);
+        CarrierSession opened = CarrierSession.ofCommand(next.output(), next.input(), this::heard);
+        opened.send(secret);
+        tunnel.use(Optional.of(opened));
+        return opened;
+    }
+
+    private void heard() {
+        carrierSilence.set(0);
+        keeperSilence.set(0);
     }
 
     @Override
     void assign(Assignment assignment) {
-        use(carrier);
         send(Note.Kind.INPUT, assignment.line());
         BackgroundLoop heartbeats = new BackgroundLoop(thread("heartbeat"), this::beat).start();
-        thread("output").start(() -> {
+        thread("notes").start(() -> {
             try {
-                cause = follow(assignment);
+                cause = follow();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
                 heartbeats.close();
+                tunnel.close();
                 sayFarewell();
+                output.close();
                 port.completeExceptionally(new EOFException(cause));
                 ended.countDown();
             }
         });
     }
 
+    @Override
+    Route routeTo(WorkerList.Entry worker) {
+        tunnel.leadTo(worker.inner());
+        route = Optional.of(new RouteFromProgram(worker.advertised(), started.roundTrip(), tunnel));
+        return route.get();
+    }
+
+    @Override
+    boolean isTunnelled() {
+        return route.filter(it -> !it.wasDirect()).isPresent();
+    }
+
     /// Reads one carrier after the other, and returns why the worker has ended.
-    private String follow(Assignment assignment) throws InterruptedException {
+    private String follow() throws InterruptedException {
         while (true) {
             OutputBuffer said = new OutputBuffer(System::nanoTime);
             try (OutputStream others = said.newStream(UTF_8)) {
                 return readNotes(others);
             } catch (IOException e) {
+                tunnel.use(Optional.empty());
                 carrier.kill();
+                session.close();
             }
-            if (keeper.isEmpty()) {
+            if (keeper.isEmpty() || started.wayBack().isEmpty()) {
                 output.show(said.take());
-                return "the connection to its host has ended";
+                List<String> errors = carrier.errors();
+                return "the connection to its host has ended"
+                        + (errors.isEmpty() ? "" : ": " + DisplayText.line(errors.getLast()));
             }
-            Optional<String> loss = replaceCarrier(assignment);
+            Optional<String> loss = replaceCarrier(started.wayBack().get());
             if (loss.isPresent()) {
                 return loss.get();
             }
@@ -106,14 +143,13 @@ final class KeptWorker extends WorkerProcess {
 
     private String readNotes(OutputStream others) throws IOException {
         while (true) {
-            Note note = Note.read(carrier.process().getInputStream(), others);
+            Note note = session.read(others);
             if (note.kind() == Note.Kind.GONE) {
                 return GONE;
             } else if (note.number() > received + (note.kind() == Note.Kind.ALIVE ? 0 : 1)) {
                 throw new IOException("a note is missing, which the next carrier brings");
             }
-            carrierSilence.set(0);
-            keeperSilence.set(0);
+            heard();
             pauses.reset();
             if (note.kind() == Note.Kind.EXIT) {
                 return causeOf(Integer.parseInt(note.text()));
@@ -128,76 +164,48 @@ final class KeptWorker extends WorkerProcess {
         switch (note.kind()) {
             case ADDRESS -> {
                 keeper = Optional.of(note.text());
-                heartbeat(); // from this confirmation on, the keeper outlives its carrier
+                session.send(new Note(Note.Kind.INPUT, note.number(), list.line())); // it may now outlive its carrier
             }
             case READY -> port.complete(Integer.parseInt(note.text()));
-            case OUTPUT -> show(new OutputBuffer.Printed(List.of(note.text()), 0));
-            case DROPPED -> show(new OutputBuffer.Printed(List.of(), Long.parseLong(note.text())));
+            case OUTPUT, DROPPED -> {}
             default -> throw new IOException("a keeper cannot send " + note.kind());
         }
-    }
-
-    private void show(OutputBuffer.Printed printed) {
-        isPrinting = true;
-        try {
-            output.show(printed);
-        } finally {
-            isPrinting = false;
-        }
+        output.take(note);
     }
 
     /// Returns why the worker is given up, if it is.
-    private Optional<String> replaceCarrier(Assignment assignment) throws InterruptedException {
-        while (keeperSilence.get() <= WorkerMain.missedHeartbeatsMax(assignment.grace())) {
+    private Optional<String> replaceCarrier(Host.WayBack wayBack) throws InterruptedException {
+        while (keeperSilence.get() <= WorkerMain.missedHeartbeatsMax(grace)) {
             Thread.sleep(pauses.next());
             boolean isLastAttempt = isEnding;
             try {
-                use(wayBack.to(keeper.orElseThrow()));
-                heartbeat();
-                return Optional.empty();
+                Optional<Carrier> next = wayBack.to(keeper.orElseThrow());
+                next.ifPresent(this::use);
+                return next.isPresent() ? Optional.empty() : Optional.of(GONE);
             } catch (IOException | LaunchException e) {
-                if (isLastAttempt || portRefuses(assignment.address())) {
+                if (isLastAttempt || route.filter(RouteFromProgram::isRefused).isPresent()) {
                     return Optional.of(GONE);
                 } else if (e instanceof LaunchException failure && !failure.mayPass()) {
                     Thread.sleep(AFTER_REFUSAL);
                 }
             }
         }
-        return Optional.of("no login on its host within the reconnect-grace of " + Durations.text(assignment.grace()));
-    }
-
-    /// The proof of the worker's end on a host that takes no logins.
-    private boolean portRefuses(String address) {
-        try {
-            if (port.isDone()) {
-                dial(new Endpoint.Tcp(address, port.join()));
-            }
-            return false;
-        } catch (IOException e) {
-            return new TransportException(TransportException.Code.UNREACHABLE, address, GONE, e).isRefusedByHost();
-        }
-    }
-
-    private Duration beat() {
-        if (!isPrinting) {
-            keeperSilence.incrementAndGet();
-            dropSilentCarrier();
-        }
-        heartbeat();
-        return WorkerMain.HEARTBEAT;
-    }
-
-    private synchronized void dropSilentCarrier() {
-        if (carrierSilence.incrementAndGet() > carrierSilenceMax && keeper.isPresent()) {
-            carrier.kill();
-        }
+        return Optional.of("no login on its host within the reconnect-grace of " + Durations.text(grace));
     }
 
     private synchronized void use(Carrier next) {
         carrier = next;
-        carrierSilence.set(0);
-        carrierSilenceMax = CARRIER_SILENCE_MAX;
-        send(secret);
+        session = open(next);
+        heartbeat();
+    }
+
+    private synchronized Duration beat() {
+        keeperSilence.incrementAndGet();
+        if (carrierSilence.incrementAndGet() > carrierSilenceMax && keeper.isPresent()) {
+            carrier.kill();
+        }
+        heartbeat();
+        return WorkerMain.HEARTBEAT;
     }
 
     /// Each one says all that the worker has to know, so none is kept for the next carrier.
@@ -213,20 +221,12 @@ final class KeptWorker extends WorkerProcess {
     }
 
     private void send(Note.Kind kind, String text) {
-        send(new Note(kind, received, text));
-    }
-
-    private synchronized void send(Note note) {
-        try {
-            note.writeTo(carrier.input());
-        } catch (IOException e) {
-            // The reader finds the end of this carrier too.
-        }
+        session.send(new Note(kind, output.shown(), text));
     }
 
     private void sayFarewell() {
-        send(Note.FAREWELL);
-        carrier.closeInput();
+        session.send(Note.FAREWELL);
+        session.close();
     }
 
     @Override
@@ -239,7 +239,9 @@ final class KeptWorker extends WorkerProcess {
     void end(boolean hasReturned) {
         this.hasReturned = hasReturned;
         isEnding = true;
-        carrierSilenceMax = LAST_SILENCE_MAX;
+        if (started.wayBack().isPresent()) {
+            carrierSilenceMax = LAST_SILENCE_MAX;
+        }
         heartbeat();
         try {
             if (!ended.await(WorkerMain.endingMax(hasReturned).toMillis(), TimeUnit.MILLISECONDS)) {

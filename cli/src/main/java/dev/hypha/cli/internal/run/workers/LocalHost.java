@@ -10,13 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A worker on this machine.
+/// A worker on this machine. Ctrl-C does not reach it, so that no call fails while the program can still see that.
 ///
-/// @param workers how many divide its processors, and half of its memory
-public record LocalHost(String name, int workers) implements Host {
+/// @param workers how many divide its processors, and half of its memory, unless they have a size
+public record LocalHost(String name, int workers, WorkerSize size) implements Host {
     private static final String LOOPBACK = "127.0.0.1";
 
     @Override
@@ -28,17 +27,18 @@ public record LocalHost(String name, int workers) implements Host {
                 ClassPathEntry.pathOfThisJvm(),
                 File.pathSeparator,
                 ClassPathEntry.join(run.program().jars())));
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = OwnSession.command(command).redirectErrorStream(true);
         // The description has those that matter. The port of a debugger, for one, can be opened only once.
         builder.environment().remove("JDK_JAVA_OPTIONS");
-        return new Host.Started(Carrier.startApart(builder), new Endpoint.Tcp(LOOPBACK, 0), LOOPBACK, Optional.empty());
+        return new Host.Child(builder.start(), new Host.Addresses(new Endpoint.Tcp(LOOPBACK, 0), LOOPBACK, LOOPBACK));
     }
 
     private List<String> options(List<String> javaOptions) {
         List<String> options = new ArrayList<>();
-        int processors = Math.ceilDiv(Runtime.getRuntime().availableProcessors(), workers);
+        int processors = size.cpus().orElse(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), workers));
         options.add("-XX:ActiveProcessorCount=" + processors);
         options.add("-XX:MaxRAMPercentage=" + 50.0 / workers);
+        options.addAll(size.memoryOptions(javaOptions, false));
         @Nullable String classCache = System.getProperty("hypha.aot.cache");
         options.addAll(WorkerMain.forProcessors(processors, javaOptions));
         return classCache == null ? options : WorkerMain.withClassCache(options, "-XX:AOTCache=" + classCache);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.cli.internal.run.keeper.MarkedLines;
 import dev.hypha.cli.internal.run.report.WorkerOutput;
 import dev.hypha.cli.internal.run.worker.Assignment;
+import dev.hypha.cli.internal.run.worker.Route;
 import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.core.internal.bridge.OutputBuffer;
@@ -15,7 +16,7 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.time.Duration;
 
-/// A worker that ends with the streams of one process: one on this machine, or one without a grace.
+/// A worker that is a child of this JVM.
 final class PipedWorker extends WorkerProcess {
     private final Process process;
     private final WorkerOutput output;
@@ -24,10 +25,10 @@ final class PipedWorker extends WorkerProcess {
     private final Thread reader = thread("output").unstarted(this::read);
     private final BackgroundLoop heartbeats;
 
-    PipedWorker(Carrier carrier, WorkerOutput output, WorkerList list) {
-        process = carrier.process();
+    PipedWorker(Process process, WorkerOutput output, WorkerList list) {
+        this.process = process;
         this.output = output;
-        input = new PrintWriter(carrier.input(), true, UTF_8);
+        input = new PrintWriter(process.getOutputStream(), true, UTF_8);
         heartbeats = whileAlive("heartbeat", WorkerMain.HEARTBEAT, () -> input.println(list.line()));
         reader.start();
         whileAlive("terminal", WorkerMain.OUTPUT_PERIOD, this::showOutput).start();
@@ -49,6 +50,11 @@ final class PipedWorker extends WorkerProcess {
     @Override
     void heartbeat() {
         heartbeats.wake();
+    }
+
+    @Override
+    Route routeTo(WorkerList.Entry worker) {
+        return dialler -> dialler.connect(worker.advertised());
     }
 
     private void read() {

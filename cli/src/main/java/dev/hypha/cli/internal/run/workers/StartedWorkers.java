@@ -18,16 +18,24 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Workers that start and end with the program, one on each [Host]. They start in parallel.
+/// Workers that start and end with the program, one on each [Host]. They start in parallel. The program waits for
+/// all of them, or only for the first of a scheduler.
 public final class StartedWorkers implements Workers, Supervisor.Owner {
     private static final Duration CONNECTING_MAX = Duration.ofSeconds(20);
     private static final Duration CONNECTING_PAUSE = Duration.ofMillis(5);
 
-    private final List<Host> hosts;
+    /// A scheduler's next host may work where one has failed.
+    private static final int SCHEDULED_ATTEMPTS = 3;
 
+    /// How long calls wait for a scheduler to replace their workers. Its queue may take days.
+    private static final Duration QUEUE_MAX = Duration.ofDays(7);
+
+    private final HostGroup group;
+    private final WorkerTraits traits;
     private final Duration grace;
     private final Messages messages;
     private final RunAuthority authority;
@@ -35,17 +43,23 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     private final List<ClusterRuntime> clients = new CopyOnWriteArrayList<>();
     private final List<Supervisor> supervisors = new CopyOnWriteArrayList<>();
 
+    private final AtomicBoolean isDivided = new AtomicBoolean();
+
+    private volatile boolean hasBegun;
+
+    /// That of `--port`, or 0.
+    private volatile int port;
+
     /// The program's first client, which starts while the workers do.
     private final AtomicReference<@Nullable ClusterRuntime> prepared = new AtomicReference<>();
 
-    public StartedWorkers(List<Host> hosts, Duration grace, Messages messages) {
-        this.hosts = hosts;
-
+    public StartedWorkers(HostGroup group, WorkerTraits traits, Duration grace, Messages messages) {
+        this.group = group;
+        this.traits = traits;
         this.grace = grace;
         this.messages = messages;
         RunLog.start();
-        hosts.forEach(Host::connect);
-
+        group.hosts().forEach(Host::connect);
         this.authority = new RunAuthority();
     }
 
@@ -57,7 +71,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
                     + "; give their values for the hosts with -J-DNAME=VALUE");
         }
         RunDescription sent = areOnThisMachine() ? run : run.forOtherMachines();
-        for (Host host : hosts) {
+        for (Host host : group.hosts()) {
             supervisors.add(new Supervisor(host, sent, this, list, messages));
         }
         supervisors.forEach(Supervisor::start);
@@ -65,30 +79,80 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
 
     @Override
     public void start(RunDescription run, List<RuntimeListener> listeners) throws InterruptedException {
-
         ClusterRuntime client = newClient(listeners);
         prepared.set(client);
-        for (Supervisor each : supervisors) {
-            each.awaitFirstAttempt();
+        while (!mayBegin()) {
+            Thread.sleep(CONNECTING_PAUSE);
         }
+        hasBegun = true;
+        List<String> expected = running();
         supervisors.forEach(Supervisor::heartbeat);
-        List<String> connected = awaitConnections(client);
-        if (connected.size() < running().size()) {
+        List<String> connected = awaitConnections(client, expected);
+        if (!connected.containsAll(expected)) {
             client.connectionProblems().forEach(messages::say);
         }
         if (connected.isEmpty()) {
             throw LaunchException.ofAllWorkers(
                     "no worker has started, so the program does not run; the lines above say why");
         }
+        int all = supervisors.size();
         messages.say("running on " + String.join(", ", connected)
-                + (connected.size() < hosts.size()
-                        ? " (" + connected.size() + " of " + hosts.size() + " workers)"
-                        : ""));
+                + (connected.size() < all ? " (" + connected.size() + " of " + all + " workers)" : ""));
+        reportTunnels(connected);
+    }
+
+    private boolean mayBegin() {
+        if (!isScheduled()) {
+            return supervisors.stream().allMatch(each -> each.isSettledAfter(1));
+        }
+        boolean hasOne = supervisors.stream().anyMatch(Supervisor::isRunning);
+        return supervisors.stream()
+                .filter(each -> !hasOne || traits.singlesOut(each.name()))
+                .allMatch(each -> each.isSettledAfter(SCHEDULED_ATTEMPTS));
+    }
+
+    private void reportTunnels(List<String> connected) {
+        List<String> names = supervisors.stream()
+                .filter(each -> connected.contains(each.name()) && each.isTunnelled())
+                .map(Supervisor::name)
+                .toList();
+        if (!names.isEmpty()) {
+            messages.say((port == 0 ? "" : "HYP-LAUNCH-004 ") + "calls travel through " + group.kind().carrier
+                    + ", because this machine " + (port == 0 ? "reaches no port" : "does not reach port " + port) + " of "
+                    + (names.size() == connected.size() ? "the workers" : String.join(", ", names)));
+        }
+    }
+
+    private boolean areOnThisMachine() {
+        return group.kind() == HostGroup.Kind.THIS_MACHINE;
     }
 
     @Override
-    public boolean areOnThisMachine() {
-        return hosts.stream().allMatch(LocalHost.class::isInstance);
+    public boolean inheritVariables() {
+        return group.kind().inheritsVariables();
+    }
+
+    @Override
+    public boolean isScheduled() {
+        return group.kind().isScheduled();
+    }
+
+    @Override
+    public void ready(Host host, boolean isSuccessor) {
+        if (hasBegun) {
+            messages.say(host.name(), isSuccessor ? "the worker is back" : "the worker has joined");
+            supervisors.forEach(Supervisor::heartbeat);
+        }
+    }
+
+    /// A worker that is just ending cannot be reached either.
+    @Override
+    public void cannotReach(Host host, String other) {
+        if (clients.stream().anyMatch(client -> connected(client).contains(other)) && !isDivided.getAndSet(true)) {
+            messages.say("HYP-LAUNCH-010 " + host.name() + " cannot connect to " + other + ", so nested calls stay with"
+                    + " the workers that they reach, and shared values come from this machine; to change that, open a"
+                    + " TCP port between the hosts, and name it with --port");
+        }
     }
 
     @Override
@@ -112,12 +176,14 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     }
 
     @Override
-    public Assignment assign(Host host, Host.Started started, RunDescription run) {
+    public Assignment assign(Host host, Host.Addresses addresses, RunDescription run) {
+        port = addresses.listen().port();
         return new Assignment(
                 authority.issue(SpiffeId.Role.NODE, host.name()),
-                started.listen(),
-                started.address(),
+                addresses.listen(),
+                addresses.outer(),
                 grace,
+                traits.of(host.name()),
                 run.workers().settings(),
                 run.privateProperties());
     }
@@ -128,7 +194,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
         if (client == null) {
             client = newClient(listeners);
             try {
-                var _ = awaitConnections(client);
+                var _ = awaitConnections(client, running());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt(); // its calls wait for the connections instead
             }
@@ -137,7 +203,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     }
 
     private ClusterRuntime newClient(List<RuntimeListener> listeners) {
-        ClusterRuntimeBuilder builder = list.newMember(authority.issue(SpiffeId.Role.CLIENT, "program"))
+        ClusterRuntimeBuilder builder = list.newMember(authority.issue(SpiffeId.Role.CLIENT, "program"), !areOnThisMachine(), isScheduled() ? QUEUE_MAX : WorkerList.OUTAGE_MAX)
                 .replica()
                 .reconnectGrace(grace)
                 .connectInBackground();
@@ -148,21 +214,26 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
         return client;
     }
 
-    /// Lets the first calls of a client see all workers.
+    /// Lets the first calls of a client see some workers, unless these end meanwhile.
     ///
     /// @return those that it has reached
-    private List<String> awaitConnections(ClusterRuntime client) throws InterruptedException {
+    private List<String> awaitConnections(ClusterRuntime client, List<String> expected) throws InterruptedException {
         long begun = System.nanoTime();
         while (true) {
-            List<String> connected = client.nodes().stream()
-                    .filter(node -> node.runsCalls() && node.state() == NodeInfo.State.ACTIVE)
-                    .map(node -> node.id().name())
-                    .toList();
-            if (connected.containsAll(running()) || System.nanoTime() - begun > CONNECTING_MAX.toNanos()) {
+            List<String> connected = connected(client);
+            if (running().stream().filter(expected::contains).allMatch(connected::contains)
+                    || System.nanoTime() - begun > CONNECTING_MAX.toNanos()) {
                 return connected;
             }
             Thread.sleep(CONNECTING_PAUSE);
         }
+    }
+
+    private static List<String> connected(ClusterRuntime client) {
+        return client.nodes().stream()
+                .filter(node -> node.runsCalls() && node.state() == NodeInfo.State.ACTIVE)
+                .map(node -> node.id().name())
+                .toList();
     }
 
     private List<String> running() {
@@ -179,5 +250,6 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
             supervisors.forEach(each -> threads.execute(() -> each.end(hasReturned)));
         }
+        group.release().run();
     }
 }

@@ -8,11 +8,12 @@ import dev.hypha.cli.internal.run.worker.Assignment;
 import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.transport.Backoff;
+import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Keeps one worker running on a host: it starts the worker, waits for its end, and starts the next.
 final class Supervisor {
@@ -23,10 +24,19 @@ final class Supervisor {
     interface Owner {
         Duration grace();
 
-        Assignment assign(Host host, Host.Started started, RunDescription run);
+        /// Whether a scheduler replaces the host of a lost worker.
+        boolean isScheduled();
+
+        Assignment assign(Host host, Host.Addresses addresses, RunDescription run);
+
+        /// Called when a worker is in the list.
+        void ready(Host host, boolean isSuccessor);
 
         /// Called after the end of a worker, and before its successor starts.
         void lost(Host host) throws InterruptedException;
+
+        /// Called when a worker cannot connect to another one.
+        void cannotReach(Host host, String other);
     }
 
     private final Host host;
@@ -37,12 +47,13 @@ final class Supervisor {
     private final WorkerOutput output;
     private final BackgroundLoop loop =
             new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-run-host"), this::attempt);
-    private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private volatile Optional<WorkerProcess> worker = Optional.empty();
     private volatile boolean isRunning;
+    private volatile boolean hasGivenUp;
 
-    // Used only by the loop.
+    // Changed only by the loop.
     private final Backoff pauses = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(15), new SplittableRandom());
+    private final AtomicInteger endedAttempts = new AtomicInteger();
     private boolean hasRun;
     private String lastProblem = "";
 
@@ -59,8 +70,9 @@ final class Supervisor {
         loop.start();
     }
 
-    void awaitFirstAttempt() throws InterruptedException {
-        firstAttempt.await();
+    /// Whether its worker runs, or has had some chances, whose failures are reported.
+    boolean isSettledAfter(int attempts) {
+        return isRunning || hasGivenUp || endedAttempts.get() >= attempts;
     }
 
     String name() {
@@ -71,43 +83,63 @@ final class Supervisor {
         return isRunning;
     }
 
+    boolean isTunnelled() {
+        return worker.filter(WorkerProcess::isTunnelled).isPresent();
+    }
+
     private Duration attempt() throws InterruptedException {
         try {
             String cause = startWorker().awaitEnd();
             isRunning = false;
             owner.lost(host);
-            report("the worker is lost (" + cause + "), and starts again when its host answers");
+            report("the worker is lost (" + cause + "), and "
+                    + (owner.isScheduled() ? "is replaced" : "starts again when its host answers"));
             pauses.reset();
             return pauses.next();
         } catch (LaunchException e) {
             worker.ifPresent(it -> it.end(false));
-            report(String.valueOf(e.getMessage()));
-            return hasRun || e.mayPass() ? pauses.next() : BackgroundLoop.END;
+            if (e.concernsAllHosts()) {
+                Thread.sleep(BEFORE_REPORT);
+                messages.sayOnce(String.valueOf(e.getMessage()));
+            } else {
+                report(String.valueOf(e.getMessage()));
+            }
+            hasGivenUp = !hasRun && !e.mayPass();
+            return hasGivenUp ? BackgroundLoop.END : pauses.next();
         } finally {
-            firstAttempt.countDown();
+            endedAttempts.incrementAndGet();
         }
     }
 
     private WorkerProcess startWorker() throws InterruptedException {
         Host.Started started;
+        WorkerProcess process;
         try {
             started = host.start(run, owner.grace());
+            process = follow(started);
         } catch (IOException e) {
             throw LaunchException.ofWorker("the worker cannot be started from this machine: " + e.getMessage());
         }
-        WorkerProcess process = started.wayBack().isPresent()
-                ? new KeptWorker(started.carrier(), started.wayBack().get(), output, list)
-                : new PipedWorker(started.carrier(), output, list);
         worker = Optional.of(process);
-        list.put(name(), process.start(owner.assign(host, started, run)).toString());
-        if (firstAttempt.getCount() == 0) {
-            messages.say(name(), hasRun ? "the worker is back" : "the worker has joined");
-        }
+        Host.Addresses addresses = started.addresses();
+        int port = process.start(owner.assign(host, addresses, run));
+        WorkerList.Entry entry = new WorkerList.Entry(
+                name(), new Endpoint.Tcp(addresses.outer(), port), new Endpoint.Tcp(addresses.inner(), port));
+        list.put(entry, process.routeTo(entry));
+        owner.ready(host, hasRun);
         hasRun = true;
         isRunning = true;
         lastProblem = "";
-        firstAttempt.countDown();
         return process;
+    }
+
+    private WorkerProcess follow(Host.Started started) throws IOException {
+        return switch (started) {
+            case Host.Child child -> new PipedWorker(child.process(), output, list);
+            case Host.Kept kept ->
+                new KeptWorker(
+                        kept, owner.grace(), new KeeperOutput(output, other -> owner.cannotReach(host, other)), list);
+        };
     }
 
     private void report(String problem) throws InterruptedException {

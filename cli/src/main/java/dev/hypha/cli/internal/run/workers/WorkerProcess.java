@@ -2,12 +2,10 @@ package dev.hypha.cli.internal.run.workers;
 
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.worker.Assignment;
+import dev.hypha.cli.internal.run.worker.Route;
+import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.spi.internal.Durations;
-import dev.hypha.transport.Endpoint;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -20,7 +18,8 @@ abstract sealed class WorkerProcess permits PipedWorker, KeptWorker {
     /// A setup of the program may load a large model.
     private static final Duration START_MAX = Duration.ofMinutes(5);
 
-    private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
+    /// The exit code of a JVM after SIGTERM.
+    private static final int TERMINATED = 143;
 
     /// Fails if the worker ends before it is ready.
     final CompletableFuture<Integer> port = new CompletableFuture<>();
@@ -38,42 +37,36 @@ abstract sealed class WorkerProcess permits PipedWorker, KeptWorker {
     abstract void end(boolean hasReturned);
 
     static String causeOf(int exitCode) {
-        return exitCode == WorkerMain.DESERTED
-                ? "the program was suspended or cut off for too long"
-                : "exit code " + exitCode;
+        return switch (exitCode) {
+            case WorkerMain.DESERTED -> "the program was suspended or cut off for too long";
+            case TERMINATED -> "exit code " + exitCode + ": SIGTERM, as at an eviction, a time limit or a shutdown";
+            default -> "exit code " + exitCode;
+        };
     }
 
     static Thread.Builder thread(String name) {
         return Thread.ofPlatform().daemon().name("hypha-run-" + name);
     }
 
-    /// Returns where this machine reaches the worker.
-    Endpoint start(Assignment assignment) throws InterruptedException {
+    /// Returns how this machine connects to the worker, once that listens.
+    abstract Route routeTo(WorkerList.Entry worker);
+
+    /// Whether the program's calls reach the worker only through its carrier.
+    boolean isTunnelled() {
+        return false;
+    }
+
+    /// Returns the worker's port when it is ready.
+    int start(Assignment assignment) throws InterruptedException {
         assign(assignment);
         try {
-            return reach(new Endpoint.Tcp(assignment.address(), port.get(START_MAX.toSeconds(), TimeUnit.SECONDS)));
+            return port.get(START_MAX.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw LaunchException.ofWorker(
                     "the worker has ended before it was ready (" + awaitEnd() + "); its lines above say why");
         } catch (TimeoutException e) {
             throw LaunchException.ofWorker(
                     "the worker is not ready after " + Durations.text(START_MAX) + "; look for a NodeSetup that waits");
-        }
-    }
-
-    private static Endpoint reach(Endpoint.Tcp endpoint) {
-        try {
-            dial(endpoint);
-            return endpoint;
-        } catch (IOException e) {
-            throw LaunchException.ofPort("the worker runs, but this machine cannot connect to " + endpoint + " ("
-                    + e.getMessage() + "); open a TCP port in the host's firewall, and name it with --port");
-        }
-    }
-
-    static void dial(Endpoint.Tcp endpoint) throws IOException {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), (int) CONNECT_MAX.toMillis());
         }
     }
 }

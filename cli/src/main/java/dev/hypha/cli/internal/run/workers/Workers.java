@@ -19,7 +19,7 @@ public interface Workers {
     /// Begins what takes long on other machines, and returns at once.
     default void launch(RunDescription run) {}
 
-    /// Returns when each worker has the program's code, or has failed. It reports each failure.
+    /// Returns when each worker that the program waits for has its code, or has failed. It reports each failure.
     ///
     /// @param listeners those of [#connect], for a client that is started in advance
     /// @throws dev.hypha.cli.internal.run.report.LaunchException if all have failed
@@ -37,8 +37,10 @@ public interface Workers {
     /// an outcome. Workers notice by themselves that the JVM is gone.
     default void abandon() {}
 
-    /// Whether they have all variables, files and proxies of the program.
-    boolean areOnThisMachine();
+    /// Whether they have all variables of the program.
+    default boolean inheritVariables() {
+        return false;
+    }
 
     /// What can change the result of a function on these workers. Known after [#start].
     default Map<String, String> conditions(RunDescription run) {

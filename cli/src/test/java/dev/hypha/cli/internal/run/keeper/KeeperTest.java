@@ -3,6 +3,7 @@ package dev.hypha.cli.internal.run.keeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import dev.hypha.testkit.internal.Await;
@@ -26,12 +27,34 @@ class KeeperTest {
         Note whole = new Note(Note.Kind.OUTPUT, 2, " \r größer " + Note.FAREWELL.line());
         for (int length = 0; length < cut.length(); length++) {
             String bytes = cut.substring(0, length) + "Connection reset\n" + whole.line() + "\n";
-            assertEquals(whole, read(new ByteArrayInputStream(bytes.getBytes(UTF_8))));
+            assertEquals(whole, read(reader(new ByteArrayInputStream(bytes.getBytes(UTF_8)))));
         }
     }
 
-    private static Note read(InputStream in) throws IOException {
-        return Note.read(in, OutputStream.nullOutputStream());
+    private static CarrierReader reader(InputStream in) {
+        return new CarrierReader(in, _ -> {});
+    }
+
+    private static Note read(CarrierReader reader) throws IOException {
+        return reader.next(OutputStream.nullOutputStream());
+    }
+
+    @Test
+    void onlyABoundedAmountIsSentBeyondWhatTheCommandHasShown() throws Exception {
+        KeptOutput kept = new KeptOutput();
+        int lines = 2_000;
+        for (int i = 0; i < lines; i++) {
+            kept.add(Note.Kind.OUTPUT, "x".repeat(4_000));
+        }
+
+        long sent = 0;
+        while (kept.after(sent, Duration.ZERO).kind() == Note.Kind.OUTPUT) {
+            sent++;
+        }
+        kept.confirm(1);
+
+        assertTrue(sent > 0 && sent < lines / 2, "sent " + sent);
+        assertEquals(sent + 1, kept.after(sent, Duration.ZERO).number());
     }
 
     @Test
@@ -65,21 +88,23 @@ class KeeperTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.command()
                 .addAll(KeeperMain.javaArguments(
-                        System.getProperty("java.class.path"), Duration.ofMinutes(5), List.of("-no-such-option")));
+                        System.getProperty("java.class.path"), Duration.ofMinutes(5), true, List.of("-no-such-option")));
         Process keeper = command.start();
         try {
             Note secret = new Note(Note.Kind.SECRET, 0, "right");
             secret.writeTo(keeper.getOutputStream());
-            int port = Integer.parseInt(read(keeper.getInputStream()).text().split(" ", -1)[1]);
+            keeper.getOutputStream().flush();
+            int port = Integer.parseInt(read(reader(keeper.getInputStream())).text().split(" ", -1)[1]);
             new Note(Note.Kind.INPUT, 1, "").writeTo(keeper.getOutputStream());
             keeper.getOutputStream().close();
 
             try (Socket wrong = new Socket(InetAddress.getLoopbackAddress(), port);
                     Socket right = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 new Note(Note.Kind.SECRET, 0, "a wrong one").writeTo(wrong.getOutputStream());
-                assertThrows(IOException.class, () -> read(wrong.getInputStream()));
+                assertThrows(IOException.class, () -> read(reader(wrong.getInputStream())));
                 secret.writeTo(right.getOutputStream());
-                Note exit = Await.value(() -> read(right.getInputStream()), it -> it.kind() == Note.Kind.EXIT);
+                CarrierReader notes = reader(right.getInputStream());
+                Note exit = Await.value(() -> read(notes), it -> it.kind() == Note.Kind.EXIT);
                 assertEquals("1", exit.text());
                 Note.FAREWELL.writeTo(right.getOutputStream());
                 Await.until(() -> !keeper.isAlive());

@@ -3,7 +3,9 @@ package dev.hypha.cli.internal.run.workers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.cli.internal.run.keeper.CarrierSession;
 import dev.hypha.cli.internal.run.keeper.Note;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.WorkerOutput;
@@ -17,6 +19,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -30,41 +33,45 @@ import org.junit.jupiter.api.condition.OS;
 @Timeout(300)
 @DisabledOnOs(OS.WINDOWS)
 class BlockedOutputTest {
-    /// More than a carrier may be silent for.
-    private static final int HEARTBEATS = 13;
+    /// More than a carrier may be silent for, and the three notes of the start.
+    private static final int HEARTBEATS = 16;
 
     @Test
     void aBlockedStandardErrorIsNotTakenForABrokenConnection() throws Exception {
-        Carrier carrier = new Carrier(new ProcessBuilder("cat").start(), new ProcessBuilder("cat").start());
+        Process toCommand = new ProcessBuilder("cat").start();
+        Process toKeeper = new ProcessBuilder("cat").start();
+        Carrier carrier = new Carrier(toCommand, toKeeper, Carrier.Ending.KILL);
         Pager pager = new Pager();
         AtomicInteger logins = new AtomicInteger();
         Host.WayBack wayBack = _ -> {
             logins.incrementAndGet();
             throw new IOException("no second login");
         };
+        Endpoint.Tcp listen = new Endpoint.Tcp("127.0.0.1", 0);
         KeptWorker worker = new KeptWorker(
-                carrier,
-                wayBack,
-                new WorkerOutput("one", new Messages(new PrintStream(pager, true, UTF_8))),
+                new Host.Kept(
+                        carrier, new Host.Addresses(listen, "127.0.0.1", "127.0.0.1"), Duration.ZERO, Optional.of(wayBack)),
+                Duration.ofSeconds(1),
+                new KeeperOutput(new WorkerOutput("one", new Messages(new PrintStream(pager, true, UTF_8))), _ -> {}),
                 new WorkerList());
-        try {
-            OutputStream keeper = carrier.process().getOutputStream();
-            new Note(Note.Kind.ADDRESS, 1, "keeper").writeTo(keeper);
-            new Note(Note.Kind.OUTPUT, 2, "hello").writeTo(keeper);
+        try (CarrierSession keeper = CarrierSession.ofCommand(toKeeper.getInputStream(), toCommand.getOutputStream(), () -> {})) {
+            keeper.send(new Note(Note.Kind.ADDRESS, 1, "keeper"));
+            keeper.send(new Note(Note.Kind.OUTPUT, 2, "hello"));
             worker.assign(new Assignment(
                     new RunAuthority().issue(SpiffeId.Role.NODE, "one"),
-                    new Endpoint.Tcp("127.0.0.1", 0),
+                    listen,
                     "127.0.0.1",
                     Duration.ofSeconds(1),
+                    new Assignment.Traits(Map.of(), Map.of()),
                     Map.of(),
                     Map.of()));
-            for (int heartbeats = 0; heartbeats < HEARTBEATS; ) {
+            for (int heartbeats = 0; heartbeats < HEARTBEATS; heartbeats++) {
                 Note note = assertDoesNotThrow(
-                        () -> Note.read(carrier.feeder().getInputStream(), OutputStream.nullOutputStream()),
-                        "the carrier was killed");
-                heartbeats += note.number() == 2 ? 1 : 0;
+                        () -> keeper.read(OutputStream.nullOutputStream()), "the carrier was killed");
+                assertTrue(note.number() < 2, "a line that is not shown yet must stay with the keeper");
+                keeper.send(new Note(Note.Kind.ALIVE, 2, ""));
             }
-            new Note(Note.Kind.EXIT, 3, "0").writeTo(keeper);
+            keeper.send(new Note(Note.Kind.EXIT, 3, "0"));
             pager.reads.complete(null);
             assertEquals("exit code 0", worker.awaitEnd());
             assertEquals("[one] hello", pager.shown.toString(UTF_8).strip());

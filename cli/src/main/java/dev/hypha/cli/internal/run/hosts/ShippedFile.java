@@ -1,4 +1,4 @@
-package dev.hypha.cli.internal.run.ssh;
+package dev.hypha.cli.internal.run.hosts;
 
 import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.run.program.RunCache;

@@ -1,4 +1,4 @@
-package dev.hypha.cli.internal.run.ssh;
+package dev.hypha.cli.internal.run.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -2,21 +2,24 @@
 # What `hypha run` does on a host, in any POSIX shell. RemoteShell sends this text, and then calls its functions. Each
 # answers with a line, or ends the shell. The braces make the shell read all of it before it answers.
 {
-    exec 2>&1 3<&0
+    # kubectl ends the input when nothing holds the original standard error any more.
+    exec 4>&2 2>&1 3<&0
 
     answer() { printf 'hypha-run: %s\n' "$*"; }
-    fail() { printf '%s\n' "$*"; exit 1; }
+    fail() { printf '%s\n' "$*"; exit 73; }
     cannot_write() { fail "make room in $cache, or set XDG_CACHE_HOME on the host to a folder that can be written"; }
 
     system() { answer "$(uname -sm)"; }
-    processors() { answer "$(nproc 2>/dev/null)"; }
+    variable() { eval "answer \"\${$1:-}\""; }
+    folder() { answer "$(pwd -P)"; }
 
-    # The host's memory in KiB, or nothing if its options for Java choose a heap.
-    memory_for_default_heap() {
+    # Its processors, its memory in KiB, and "heap" if its options for Java choose one, with commas between them.
+    size() {
         case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
-            *-Xmx* | *MaxRAM* | *MaxHeapSize*) answer ;;
-            *) answer "$(sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo 2>/dev/null)" ;;
+            *-Xmx* | *MaxRAM* | *MaxHeapSize*) set -- heap ;;
+            *) set -- '' ;;
         esac
+        answer "$(nproc 2>/dev/null),$(sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo 2>/dev/null),$1"
     }
 
     own_address() {
@@ -33,7 +36,7 @@
         digits='[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]'
         find "$cache" -maxdepth 1 -name "$digits$digits$digits$digits-*" -atime +30 -exec rm -rf {} +
         draft='' receiver='' received=''
-        watch_for_silence </dev/null >/dev/null 2>&1 3<&- &
+        watch_for_silence </dev/null >/dev/null 2>&1 3<&- 4>&- &
         watcher=$!
         trap 'kill $watcher $receiver 2>/dev/null; rm -rf "$draft"' EXIT
         trap 'exit 1' HUP PIPE TERM
@@ -81,8 +84,17 @@
 
     # Only the next call proves that the last bytes were the file's, and not the farewell of a program that was killed.
     store_received() {
-        [ -z "$received" ] || mv -f "$draft" "$cache/$received" || cannot_write
+        [ -z "$received" ] || publish "$draft" "$cache/$received" || cannot_write
         received=''
+    }
+
+    # publish DRAFT FILE: keeps a file of that size. With a home on NFS, replacing it would break other hosts' workers.
+    publish() {
+        if ln "$1" "$2" 2>/dev/null || { [ -f "$2" ] && [ $(wc -c <"$2") -eq $(wc -c <"$1") ]; }; then
+            rm -f "$1"
+        else
+            mv -f "$1" "$2"
+        fi
     }
 
     end_receiving() { store_received; answer; }
@@ -139,7 +151,7 @@
         for jar; do jars="$jars:$cache/$jar"; done
         "$java/bin/java" -Xshare:dump "-XX:SharedClassListFile=$draft/list" "-XX:SharedArchiveFile=$draft/$name" \
             "$linking" --enable-native-access=ALL-UNNAMED -cp "${jars#:}" &&
-            mv -f "$draft/$name" "$cache" || touch "$cache/$name"
+            { [ -s "$cache/$name" ] || publish "$draft/$name" "$cache/$name"; } || touch "$cache/$name"
         rm -rf "$draft" "$cache/$name".list.*
     }
 
@@ -150,35 +162,27 @@
         answer
     }
 
-    # set_variable NAME VALUE: for the worker alone. Until its start, a prefix keeps PATH and the like from this shell.
-    variables=''
+    # set_variable NAME VALUE: for the worker alone. The keeper removes the prefix, which keeps PATH and the like from itself.
     set_variable() {
         export "FOR_HYPHA_WORKER_$1=$2"
-        variables="$variables export $1=\"\$FOR_HYPHA_WORKER_$1\"; unset FOR_HYPHA_WORKER_$1;"
         answer
     }
 
-    # start_helper JAVA ARGUMENT...: a keeper or a relay. The host's options for Java are meant for the worker alone.
+    # start_helper JAVA ARGUMENT...: a keeper or a relay, which takes over the input and the output, and watches for
+    # silence itself. The host's options for Java are meant for the worker alone.
     start_helper() {
-        java=$1 variables='' # the keeper removes the prefix
+        java=$1
         shift
         for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
             eval "[ -z \"\${$name:-}\" ] || export FOR_HYPHA_WORKER_$name=\"\${FOR_HYPHA_WORKER_$name-\$$name}\""
             unset $name
         done
-        start_java "$@"
-    }
-
-    # start_java ARGUMENT...: the JVM takes over the input and the output, and watches for silence itself.
-    start_java() {
         # Without a locale that the host has, Java can use only ASCII in the names of files and in arguments.
         case $(locale charmap 2>/dev/null) in '' | ANSI* | *ASCII) export LC_ALL=C.UTF-8 ;; esac
         kill $watcher
         wait $watcher 2>/dev/null
         answer
-        set -- "$java/bin/java" "$@"
-        eval "$variables"
-        exec "$@" 3<&-
+        exec "$java/bin/java" "$@" 3<&-
     }
 
     answer

@@ -1,0 +1,121 @@
+package dev.hypha.cli.internal.run.kubernetes;
+
+import dev.hypha.cli.internal.run.hosts.Tool;
+import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.run.workers.WorkerSize;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Describes the pod of a worker: the user's template, with what the options say and what it leaves open. Its first
+/// container only waits, since the worker comes through `kubectl exec`, whose streams reach no log.
+///
+/// @param yaml the text of `--pod-template`
+/// @param image that of `--image`
+/// @param size that of `--cpus` and `--memory`
+public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerSize size) {
+    static final String CPUS = "GRANTED_CPUS";
+    static final String MEMORY = "GRANTED_MEMORY";
+    static final String PRIVATE_FOLDER = "/hypha-run";
+
+    /// The file with the id of the worker's keeper.
+    static final String KEEPER = PRIVATE_FOLDER + "/.keeper";
+
+    /// Kubernetes sends SIGTERM only to this shell. It then ends with success, because a Job replaces failed pods only
+    /// after growing pauses.
+    private static final String WAIT = """
+            stop() {
+                read -r keeper <%s && kill "$keeper" && while kill -0 "$keeper"; do sleep 0.2 || sleep 1; done
+                exit 0
+            } 2>/dev/null
+            trap stop TERM
+            while :; do sleep 3600 & wait; done
+            """.formatted(KEEPER);
+
+    private static final int USER = 10_001;
+    private static final String VOLUME = "hypha-run";
+
+    /// The part `template` of the Job.
+    Json build() throws InterruptedException {
+        Json given = yaml.isPresent() ? read(yaml.get()) : Json.empty();
+        Json metadata = Json.empty()
+                .set("labels", given.object("metadata").object("labels").fields())
+                .set("annotations", given.object("metadata").object("annotations").fields());
+        metadata.object("labels").setIfMissing("app.kubernetes.io/name", "hypha-run");
+        Json spec = given.object("spec");
+        if (spec.objects("containers").isEmpty()) {
+            spec.append("containers", Json.empty().fields());
+        }
+        fill(spec.objects("containers").getFirst());
+        spec.set("restartPolicy", "Never")
+                .setIfMissing("automountServiceAccountToken", spec.has("serviceAccountName"))
+                .setIfMissing("enableServiceLinks", false)
+                .setIfMissing(
+                        "securityContext",
+                        Map.of("runAsNonRoot", true, "runAsUser", USER, "runAsGroup", USER, "seccompProfile", Map.of("type", "RuntimeDefault")))
+                .append("volumes", Map.of("name", VOLUME, "emptyDir", Map.of()));
+        return Json.empty().set("metadata", metadata.fields()).set("spec", spec.fields());
+    }
+
+    private void fill(Json container) {
+        image.ifPresent(it -> container.set("image", it));
+        container.fields().remove("args");
+        container
+                .setIfMissing("name", "worker")
+                .setIfMissing("image", "eclipse-temurin:" + Runtime.version().feature() + "-jre")
+                .set("command", List.of("sh", "-c", WAIT))
+                .setIfMissing("workingDir", PRIVATE_FOLDER)
+                .setIfMissing(
+                        "securityContext",
+                        Map.of("allowPrivilegeEscalation", false, "capabilities", Map.of("drop", List.of("ALL"))))
+                .append("volumeMounts", Map.of("name", VOLUME, "mountPath", PRIVATE_FOLDER))
+                .append("env", granted(CPUS, "requests.cpu"))
+                .append("env", granted(MEMORY, "requests.memory"));
+        if (container.objects("env").stream().noneMatch(each -> each.text("name").equals("HOME"))) {
+            container.append("env", Map.of("name", "HOME", "value", PRIVATE_FOLDER));
+        }
+        Json resources = container.object("resources");
+        request(resources, "cpu", size.cpus().map(String::valueOf), "1");
+        request(resources, "memory", size.memory().map(bytes -> Math.ceilDiv(bytes, 1 << 20) + "Mi"), "2Gi");
+    }
+
+    private static Map<String, Object> granted(String variable, String resource) {
+        return Map.of("name", variable, "valueFrom", Map.of("resourceFieldRef", Map.of("resource", resource)));
+    }
+
+    /// Sets the limit too, which a quota may demand.
+    private static void request(Json resources, String name, Optional<String> asked, String otherwise) {
+        List<Json> both = List.of(resources.object("requests"), resources.object("limits"));
+        if (asked.isPresent() || both.stream().noneMatch(each -> each.has(name))) {
+            both.forEach(each -> each.set(name, asked.orElse(otherwise)));
+        }
+    }
+
+    /// Lets kubectl read the text, because Kubernetes has its own rules for `yes` and `0440`.
+    private static Json read(String text) throws InterruptedException {
+        boolean isWhole = text.strip().startsWith("{") || text.lines().anyMatch(line -> line.startsWith("kind:"));
+        Tool.Result result = Tool.run(
+                List.of("kubectl", "patch", "--local", "--filename=-", "--type=merge", "--patch={}", "--output=json"),
+                isWhole ? text : text + (text.lines().anyMatch(line -> line.startsWith("apiVersion:")) ? "" : "\napiVersion: v1") + "\nkind: Pod\n",
+                Duration.ofMinutes(1));
+        if (result.exitCode() == Tool.NOT_FOUND) {
+            throw Kubectl.explain(result.exitCode(), result.errors());
+        } else if (!result.isSuccess()) {
+            throw wrong(result.errors());
+        } else if (result.output().lines().filter(line -> line.equals("}")).count() != 1) {
+            throw wrong("it must have one object");
+        }
+        Json object = Json.parse(result.output());
+        Json pod = object.has("template") ? object.object("template") : object;
+        if (!pod.has("spec") && !pod.has("metadata")) {
+            throw wrong("it has neither spec nor metadata");
+        }
+        return pod.object("spec").has("template") ? pod.object("spec").object("template") : pod;
+    }
+
+    private static LaunchException wrong(String cause) {
+        return LaunchException.ofScheduler(
+                "--pod-template cannot be used (" + cause + "); write a Pod, whose first container is the worker's");
+    }
+}

@@ -1,0 +1,55 @@
+package dev.hypha.cli.internal.run.slurm;
+
+import dev.hypha.cli.internal.run.workers.OwnSession;
+import dev.hypha.cli.internal.run.workers.WorkerSize;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The command that gives one worker a shell. It needs no `--unbuffered`, because all that a host sends is lines.
+///
+/// @param jobName that of all jobs of the run
+/// @param options the user's, which override the size and the name
+/// @param environment the program's
+public record Srun(String jobName, WorkerSize size, List<String> options, Map<String, String> environment) {
+    /// The first has what concerns only the program's JVM, such as the port of a debugger. The others change the output.
+    private static final List<String> NOT_INHERITED =
+            List.of("JDK_JAVA_OPTIONS", "SLURM_LABELIO", "SLURM_UNBUFFEREDIO");
+
+    /// The job of which the workers are steps, if the program runs in one.
+    Optional<String> allocation() {
+        return Optional.ofNullable(environment.get("SLURM_JOB_ID")).filter(id -> !id.isBlank());
+    }
+
+    ProcessBuilder command() {
+        ProcessBuilder command = OwnSession.command(words());
+        command.environment().keySet().removeAll(NOT_INHERITED);
+        return command;
+    }
+
+    List<String> words() {
+        List<String> words = new ArrayList<>(List.of("srun", "--job-name=" + jobName, "--mpi=none"));
+        size.cpus()
+                .map(String::valueOf)
+                .or(() -> allocation().map(_ -> environment.get("SLURM_CPUS_PER_TASK")))
+                .ifPresent(cpus -> words.add("--cpus-per-task=" + cpus));
+        size.memory().ifPresent(bytes -> words.add("--mem=" + Math.ceilDiv(bytes, 1 << 20) + "M"));
+        if (allocation().isPresent()) {
+            words.add("--exact"); // else the first step takes all processors of its node
+            if (size.memory().isEmpty()
+                    && environment.containsKey("SLURM_MEM_PER_NODE")
+                    && options.stream().noneMatch(each -> each.startsWith("--mem"))) {
+                words.add("--mem=0"); // and else all its memory
+            }
+        }
+        options.forEach(each -> words.addAll(split(each)));
+        words.addAll(List.of("--nodes=1", "--ntasks=1", "sh"));
+        return words;
+    }
+
+    /// `-p gpu` is meant as two words, and `--comment=a b` as one.
+    private static List<String> split(String option) {
+        return option.matches("-[\\w-]+ .*") ? List.of(option.split(" +", 2)) : List.of(option);
+    }
+}

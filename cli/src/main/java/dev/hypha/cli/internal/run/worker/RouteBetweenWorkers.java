@@ -1,0 +1,77 @@
+package dev.hypha.cli.internal.run.worker;
+
+import dev.hypha.transport.Connection;
+import dev.hypha.transport.Endpoint;
+import dev.hypha.transport.TransportException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/// Connects a worker to another one at the address that answers first. Hosts behind one NAT reach each other only at
+/// their own addresses, and hosts of different networks only at those that the user dials.
+final class RouteBetweenWorkers implements Route {
+    /// Covers a lost packet, which is sent again after a second.
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private final WorkerList.Entry worker;
+    private final Runnable whenUnreachable;
+    private volatile boolean isKnown;
+
+    /// An endpoint at which something else has answered.
+    private volatile List<Endpoint.Tcp> strangers = List.of();
+
+    /// @param whenUnreachable runs at most once, and only before the first connection
+    RouteBetweenWorkers(WorkerList.Entry worker, Runnable whenUnreachable) {
+        this.worker = worker;
+        this.whenUnreachable = whenUnreachable;
+    }
+
+    @Override
+    public Connection connect(Dialler dialler) throws InterruptedException {
+        Endpoint.Tcp chosen = choose();
+        try {
+            Connection connection = dialler.connect(chosen);
+            isKnown = true;
+            return connection;
+        } catch (TransportException e) {
+            strangers = List.of(chosen);
+            throw e;
+        }
+    }
+
+    private Endpoint.Tcp choose() throws InterruptedException {
+        List<Endpoint.Tcp> candidates = Stream.of(worker.inner(), worker.advertised())
+                .distinct()
+                .filter(each -> worker.inner().equals(worker.advertised()) || !strangers.contains(each))
+                .toList();
+        strangers = List.of();
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
+            return threads.invokeAny(candidates.stream().map(RouteBetweenWorkers::probing).toList());
+        } catch (ExecutionException e) {
+            if (!isKnown) {
+                isKnown = true;
+                whenUnreachable.run();
+            }
+            // A refusal proves the end of a process, but not at an address that may be another machine's.
+            throw new TransportException(
+                    TransportException.Code.UNREACHABLE,
+                    worker.advertised().toString(),
+                    "cannot connect: " + e.getMessage(),
+                    worker.inner().equals(worker.advertised()) ? e.getCause() : null);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static Callable<Endpoint.Tcp> probing(Endpoint.Tcp endpoint) {
+        return () -> {
+            Route.probe(endpoint, PATIENCE);
+            return endpoint;
+        };
+    }
+}

@@ -1,0 +1,36 @@
+package dev.hypha.cli.internal.run.workers;
+
+import java.util.List;
+
+/// The hosts of one run.
+///
+/// @param release gives back what a scheduler still holds, after the workers have ended
+public record HostGroup(Kind kind, List<Host> hosts, Runnable release) {
+    /// Where they come from.
+    public enum Kind {
+        THIS_MACHINE("pipes"),
+        SSH("ssh"),
+        KUBERNETES("kubectl"),
+        SLURM("srun");
+
+        final String carrier;
+
+        Kind(String carrier) {
+            this.carrier = carrier;
+        }
+
+        /// Whether hosts are alike, come and go, and may take any time to come.
+        boolean isScheduled() {
+            return this == KUBERNETES || this == SLURM;
+        }
+
+        /// Whether workers have all variables of the program.
+        boolean inheritsVariables() {
+            return this == THIS_MACHINE || this == SLURM;
+        }
+    }
+
+    public HostGroup(Kind kind, List<Host> hosts) {
+        this(kind, hosts, () -> {});
+    }
+}
