@@ -48,16 +48,38 @@ class RunOverSshTest extends RunFixture {
     }
 
     @Test
-    void aBlockedPortIsNamedAndWithoutAWorkerTheProgramDoesNotRun() throws Exception {
-        // As behind NAT that passes only SSH: the worker listens at another address than the one that is dialled.
-        SshServer host = host("walled", "export SSH_CONNECTION='127.0.0.1 1 127.0.0.2 22'");
-        int port = PortClaims.next();
+    void behindNatCallsTravelThroughSshAndItsResetsAndWorkersMeetAtTheirOwnAddresses() throws Exception {
+        // Each worker listens at another address than the one that is dialled.
+        SshServer one = host("one", "export SSH_CONNECTION='127.0.0.1 1 127.0.0.2 22'");
+        SshServer two = host("two", "export SSH_CONNECTION='127.0.0.1 1 127.0.0.3 22'");
+        Path counted = Files.createFile(folder.resolve("counted"));
+        ChildJvm probe = runOn("one,two", PROBE);
+        assertEquals(2, ask(probe, "relay two").split("worker=two", -1).length - 1, probe::output);
 
-        String output = runOn("walled", "--port", port, PROBE).endsWith(1);
+        tell(probe, "count " + counted);
+        probe.await("] line 1");
+        one.link.cut(false);
+        two.link.cut(false);
+        probe.await("has resumed");
+        long written = Files.size(counted);
+        Files.delete(counted);
 
-        assertHas(output, "walled: HYP-LAUNCH-004", "127.0.0.1:" + port, "HYP-LAUNCH-005");
+        assertTrue(Integer.parseInt(probe.awaitGroup("counted -> (\\d+)")) > written, probe::output);
+        assertHas(probe.output(), "calls travel through ssh, because this machine reaches no port of the workers");
+        assertFalse(probe.output().matches("(?s).*(is lost|HYP-LAUNCH).*"), probe::output);
+        probe.kill();
+        one.assertClean();
+        two.assertClean();
+    }
+
+    @Test
+    void withoutAWorkerTheProgramDoesNotRun() throws Exception {
+        host("down", "").crash();
+
+        String output = runOn("down", PROBE).endsWith(1);
+
+        assertHas(output, "down: HYP-LAUNCH-002", "HYP-LAUNCH-005");
         assertFalse(output.contains("arguments"), output);
-        host.assertClean();
     }
 
     @Test

@@ -352,8 +352,8 @@ public final class ClusterRuntimeBuilder {
     /// Prepares the node for a network in which clients reach all workers, but workers may not reach each other. Set it
     /// on all nodes, and turn [#fencing] off.
     ///
-    /// The node then judges only nodes to which it has had a connection, and clients bring shared values to workers that
-    /// find no copy. Calls still need a direct connection.
+    /// The node then judges only nodes to which it has had a connection, and clients bring shared values to workers
+    /// that find no copy. Calls still need a direct connection.
     ///
     /// @return this builder
     public ClusterRuntimeBuilder partialMesh() {

@@ -25,7 +25,10 @@ final class KubernetesOptions implements HostOptions {
             description = "In so many pods, through kubectl; by default each has 1 processor and 2GB.")
     private @Nullable Integer count;
 
-    @Option(names = "--context", paramLabel = "NAME", description = "The context of kubectl (default: the current one).")
+    @Option(
+            names = "--context",
+            paramLabel = "NAME",
+            description = "The context of kubectl (default: the current one).")
     private @Nullable String context;
 
     @Option(names = "--namespace", paramLabel = "NAME", description = "Their namespace (default: that of the context).")

@@ -163,7 +163,8 @@ final class RunCommand extends Subcommand {
     }
 
     private Workers chooseWorkers(RunCache cache, Messages messages) {
-        List<HostOptions> elsewhere = Stream.of(Optional.ofNullable(ssh), Optional.ofNullable(kubernetes), Optional.ofNullable(slurm))
+        List<HostOptions> elsewhere = Stream.of(
+                        Optional.ofNullable(ssh), Optional.ofNullable(kubernetes), Optional.ofNullable(slurm))
                 .<HostOptions>flatMap(Optional::stream)
                 .toList();
         if (cluster != null && (ownWorkers != null || !elsewhere.isEmpty())) {

@@ -137,7 +137,8 @@ final class WorkerOptions {
 
     private WorkerSize size() {
         require(cpus == null || cpus >= 1, "--cpus must be at least 1, was " + cpus);
-        return new WorkerSize(Optional.ofNullable(cpus), Optional.ofNullable(memory).map(WorkerOptions::memory));
+        return new WorkerSize(
+                Optional.ofNullable(cpus), Optional.ofNullable(memory).map(WorkerOptions::memory));
     }
 
     private static long memory(String text) {

@@ -11,7 +11,7 @@
 /// | `hosts` | brings a worker's files and Java to a host, through any command that gives a shell |
 /// | `ssh`, `kubernetes`, `slurm` | those commands |
 /// | `worker` | the process of a worker |
-/// | `keeper` | its parent on another machine, which outlives a broken connection, and carries calls if no port answers |
+/// | `keeper` | its parent on another machine, which outlives a broken connection, and can carry its calls |
 /// | `report` | what the user reads |
 @NullMarked
 package dev.hypha.cli.internal.run;

@@ -93,7 +93,8 @@ public final class OwnedShares {
         return share(content, true, Pieces.of(file, content.bytes()), progress);
     }
 
-    private OpenShare share(Digest content, boolean isFile, Pieces pieces, Consumer<Progress> progress) throws IOException, InterruptedException {
+    private OpenShare share(Digest content, boolean isFile, Pieces pieces, Consumer<Progress> progress)
+            throws IOException, InterruptedException {
         String secret = UUID.randomUUID().toString();
         ValueKey key = ValueKey.of(secret, content.text(), content.bytes(), isFile);
         OpenShare share = new OpenShare(this, key, secret);

@@ -117,7 +117,9 @@ public final class RemoteShell {
         for (Duration left = limit; left.isPositive(); left = limit.minus(since(writtenAt.get()))) {
             try {
                 String text = answer.get(TimeUnit.NANOSECONDS.convert(left), TimeUnit.NANOSECONDS);
-                roundTrip = Stream.of(roundTrip, since(begun)).min(Duration::compareTo).orElseThrow();
+                roundTrip = Stream.of(roundTrip, since(begun))
+                        .min(Duration::compareTo)
+                        .orElseThrow();
                 return text;
             } catch (ExecutionException e) {
                 throw failure(said);

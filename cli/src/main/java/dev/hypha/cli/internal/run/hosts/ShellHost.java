@@ -59,7 +59,9 @@ final class ShellHost implements Host {
             }
             String classCache = shell.call(
                     "share_classes",
-                    Stream.concat(Stream.of(jvm.linking()), jars.ofHypha().stream().map(ShippedFile::name))
+                    Stream.concat(
+                                    Stream.of(jvm.linking()),
+                                    jars.ofHypha().stream().map(ShippedFile::name))
                             .toList());
             String hyphaJars = classPath(folder, jars.ofHypha());
             List<String> worker = WorkerMain.javaArguments(

@@ -33,7 +33,8 @@ public final class Shipment {
         progress = new UploadProgress(messages, System::nanoTime);
     }
 
-    /// Sends the files that a host lacks, and returns those. One with the wrong size was cut off by a crash of the host.
+    /// Sends the files that a host lacks, and returns those. One with the wrong size was cut off by a crash of the
+    /// host.
     List<ShippedFile> sendMissing(String host, RemoteShell shell, List<ShippedFile> files)
             throws IOException, InterruptedException {
         String present =

@@ -48,7 +48,8 @@ public final class Tool {
                 // It has ended, and says why.
             }
             String output = read(process.getInputStream());
-            return new Result(process.waitFor(), output, DisplayText.line(errors.get().strip()));
+            return new Result(
+                    process.waitFor(), output, DisplayText.line(errors.get().strip()));
         });
         try {
             return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);

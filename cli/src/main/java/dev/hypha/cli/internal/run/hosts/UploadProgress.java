@@ -62,7 +62,11 @@ final class UploadProgress {
         if (nanos.getAsLong() - saidAt >= PERIOD.toNanos()) {
             saidAt = nanos.getAsLong();
             messages.say(String.format(
-                    Locale.ROOT, "sent %.1f of %.1f MB; %s to go", sent / 1e6, total / 1e6, Messages.count(open, "host")));
+                    Locale.ROOT,
+                    "sent %.1f of %.1f MB; %s to go",
+                    sent / 1e6,
+                    total / 1e6,
+                    Messages.count(open, "host")));
         }
     }
 }

@@ -29,8 +29,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /// The parent of a worker on a host. Its first carrier is its own input and output. Later ones come through
 /// [RelayMain] to a port of loopback, so that not even a crash leaves a file.
 ///
-/// It ends with its worker after a farewell, or when the command has been silent for too long. It passes SIGTERM on, and
-/// stays while the worker drains, whose calls may travel through it.
+/// It ends with its worker after a farewell, or when the command has been silent for too long. It passes SIGTERM on,
+/// and stays while the worker drains, whose calls may travel through it.
 public final class KeeperMain {
     /// `host.sh` puts this before the names of variables that are meant for the worker's JVM, and not for this one.
     private static final String HIDDEN = "FOR_HYPHA_WORKER_";
@@ -79,7 +79,8 @@ public final class KeeperMain {
 
     /// Starts the worker before all else, because the user waits for that.
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(Arrays.copyOfRange(arguments, 1, arguments.length)).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(Arrays.copyOfRange(arguments, 1, arguments.length)).redirectErrorStream(true);
         builder.command()
                 .set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
         for (String name : System.getenv().keySet()) {

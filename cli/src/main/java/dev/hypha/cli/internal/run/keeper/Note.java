@@ -9,7 +9,8 @@ import java.util.Optional;
 /// One line between the command and a keeper. Both have the same jars. It ends with a checksum,
 /// because a carrier that breaks in the middle of a line completes that with its own message.
 ///
-/// @param number from the keeper, the position in its output, from 1; from the command, the last one that it has dealt with
+/// @param number from the keeper, the position in its output, from 1; from the command, the last one that it has dealt
+///     with
 public record Note(Kind kind, long number, String text) {
     /// Needs no number, so that a shell can send it after the command's death.
     public static final Note FAREWELL = new Note(Kind.FAREWELL, 0, "");

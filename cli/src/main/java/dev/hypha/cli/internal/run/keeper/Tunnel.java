@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The TCP connections that one carrier leads to a worker whose port cannot be reached. It sees only their TLS. They end
-/// with the carrier, and the transport then resumes them as after any reset. Thread safe.
+/// The TCP connections that one carrier leads to a worker whose port cannot be reached. It sees only their TLS. They
+/// end with the carrier, and the transport then resumes them as after any reset. Thread safe.
 final class Tunnel {
     /// Each client of the program has one. Together they must fit the keeper's heap.
     private static final int STREAMS_MAX = 32;
@@ -29,8 +29,8 @@ final class Tunnel {
     }
 
     synchronized void open(Socket socket, Endpoint.Tcp worker) {
-        byte[] target = String.join(" ", worker.host(), Integer.toString(worker.port()))
-                .getBytes(UTF_8);
+        byte[] target =
+                String.join(" ", worker.host(), Integer.toString(worker.port())).getBytes(UTF_8);
         carrier.send(new Packet(Packet.Kind.OPEN, ++last, 0, target)::writeTo);
         start(last, socket, Optional.empty());
     }

@@ -68,7 +68,8 @@ record Json(Map<String, Object> fields) {
 
     /// Adds to the end of a list.
     Json append(String name, Map<String, Object> element) {
-        List<Object> all = new ArrayList<>(objects(name).stream().map(Json::fields).toList());
+        List<Object> all =
+                new ArrayList<>(objects(name).stream().map(Json::fields).toList());
         all.add(element);
         return set(name, all);
     }

@@ -75,7 +75,8 @@ public record Kubectl(Optional<String> context, Optional<String> namespace) {
     /// Empty for what may pass by itself.
     static Optional<String> remedy(String said) {
         if (said.contains("quota")) {
-            return Optional.of("'kubectl describe quota' shows what is left; lower --cpus or --memory, or end other work");
+            return Optional.of(
+                    "'kubectl describe quota' shows what is left; lower --cpus or --memory, or end other work");
         } else if (said.matches(".*(namespaces \"[^\"]*\" not found|context.* (not found|does not exist)).*")) {
             return Optional.of("name one that exists with --namespace and --context");
         } else if (said.matches(".* cannot \\w+ resource .*")) {

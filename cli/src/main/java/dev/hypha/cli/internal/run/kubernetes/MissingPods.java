@@ -27,7 +27,8 @@ final class MissingPods {
     /// @param kind equal for problems that differ only in names of pods and in numbers
     private record Refusal(String kind, String cause, String remedy) {
         LaunchException exception() {
-            return LaunchException.ofScheduler("Kubernetes cannot start the pods (" + DisplayText.line(cause) + "); " + remedy);
+            return LaunchException.ofScheduler(
+                    "Kubernetes cannot start the pods (" + DisplayText.line(cause) + "); " + remedy);
         }
     }
 
@@ -50,12 +51,16 @@ final class MissingPods {
     void explain(List<Pod> pods, Kubectl kubectl) throws InterruptedException {
         long running = pods.stream().filter(Pod::takesWorker).count();
         hasAnyRun |= running > 0;
-        incompleteSince = running >= job.pods() ? Optional.empty() : incompleteSince.or(() -> Optional.of(nanos.getAsLong()));
+        incompleteSince =
+                running >= job.pods() ? Optional.empty() : incompleteSince.or(() -> Optional.of(nanos.getAsLong()));
         if (incompleteSince.isEmpty() || !hasPassed(USUAL_WAIT, incompleteSince.get())) {
             return;
         }
-        List<Pod> pending = pods.stream().filter(pod -> pod.isWanted() && !pod.takesWorker()).toList();
-        Optional<Refusal> ofPods = pods.stream().flatMap(pod -> refusalOf(pod).stream()).findFirst();
+        List<Pod> pending = pods.stream()
+                .filter(pod -> pod.isWanted() && !pod.takesWorker())
+                .toList();
+        Optional<Refusal> ofPods =
+                pods.stream().flatMap(pod -> refusalOf(pod).stream()).findFirst();
         long unmade = job.pods() - pods.stream().filter(pod -> !pod.hasEnded()).count();
         Optional<Refusal> ofJob = unmade > 0 && ofPods.isEmpty() && (pods.isEmpty() || !reported.contains("unmade"))
                 ? whyUnmade(kubectl)
@@ -64,45 +69,77 @@ final class MissingPods {
             waits("unmade", unmade, ofJob.get().cause() + "; " + ofJob.get().remedy());
         }
         refused(ofPods.or(() -> ofJob.filter(_ -> pods.isEmpty())));
-        List<String> unscheduled = pending.stream().flatMap(pod -> pod.whyUnscheduled().stream()).toList();
+        List<String> unscheduled =
+                pending.stream().flatMap(pod -> pod.whyUnscheduled().stream()).toList();
         if (!unscheduled.isEmpty()) {
-            waits("unscheduled", unscheduled.size(), unscheduled.getFirst().replaceFirst("\\.?( no new claims.*| preemption: .*)?$", "") + "; they join when there is room");
-        } else if (ofPods.isEmpty() && ofJob.isEmpty() && !reported.contains("unmade") && hasPassed(SLOW_START, incompleteSince.get())) {
-            waits("slow", job.pods() - running, "an image may be on its way, or a volume be missing; see 'kubectl describe "
-                    + (pending.isEmpty() ? "job " + job.name() : "pod " + pending.getFirst().name()) + "'");
+            waits(
+                    "unscheduled",
+                    unscheduled.size(),
+                    unscheduled.getFirst().replaceFirst("\\.?( no new claims.*| preemption: .*)?$", "")
+                            + "; they join when there is room");
+        } else if (ofPods.isEmpty()
+                && ofJob.isEmpty()
+                && !reported.contains("unmade")
+                && hasPassed(SLOW_START, incompleteSince.get())) {
+            waits(
+                    "slow",
+                    job.pods() - running,
+                    "an image may be on its way, or a volume be missing; see 'kubectl describe "
+                            + (pending.isEmpty()
+                                    ? "job " + job.name()
+                                    : "pod " + pending.getFirst().name()) + "'");
         }
     }
 
     private Optional<Refusal> refusalOf(Pod pod) {
         for (Json state : pod.isWanted() ? pod.states("waiting") : List.<Json>of()) {
             if (state.text("reason").matches(WRONG_IMAGE)) {
-                return Optional.of(new Refusal("image", text(state), "name an image that the cluster can pull with --image; a private one needs imagePullSecrets in --pod-template"));
+                return Optional.of(
+                        new Refusal(
+                                "image",
+                                text(state),
+                                "name an image that the cluster can pull with --image; a private one needs imagePullSecrets in --pod-template"));
             } else if (state.text("reason").endsWith("Error")) {
                 return Optional.of(new Refusal("container", text(state), "correct --pod-template or --image"));
             }
         }
         return pod.states("terminated").stream()
                 .filter(state -> !hasAnyRun && !state.text("exitCode").equals("0"))
-                .map(state -> new Refusal("ended", text(state), "the image needs a POSIX shell with the usual tools; see 'kubectl logs " + pod.name() + "'"))
+                .map(state -> new Refusal(
+                        "ended",
+                        text(state),
+                        "the image needs a POSIX shell with the usual tools; see 'kubectl logs " + pod.name() + "'"))
                 .findFirst();
     }
 
     private static String text(Json state) {
-        return state.text("reason") + ": " + (state.has("message") ? state.text("message") : "exit code " + state.text("exitCode"));
+        return state.text("reason") + ": "
+                + (state.has("message") ? state.text("message") : "exit code " + state.text("exitCode"));
     }
 
     /// Only the Job's events tell of a quota, or of a rule that the pods break.
     private Optional<Refusal> whyUnmade(Kubectl kubectl) throws InterruptedException {
-        Tool.Result events = kubectl.run("", "get", "events", "--field-selector=reason=FailedCreate,involvedObject.name=" + job.name(), "--output=json");
+        Tool.Result events = kubectl.run(
+                "",
+                "get",
+                "events",
+                "--field-selector=reason=FailedCreate,involvedObject.name=" + job.name(),
+                "--output=json");
         if (events.errors().contains("(Forbidden)")) {
-            waits("events", job.pods(), "the Job has not made all its pods, perhaps for a full quota; to see the cause, ask for the right to list events");
+            waits(
+                    "events",
+                    job.pods(),
+                    "the Job has not made all its pods, perhaps for a full quota; to see the cause, ask for the right to list events");
         }
         return !events.isSuccess()
                 ? Optional.empty()
                 : Json.parse(events.output()).objects("items").stream()
                         .max(Comparator.comparing(event -> event.text("lastTimestamp")))
                         .map(event -> event.text("message"))
-                        .map(cause -> new Refusal("unmade", cause, Kubectl.remedy(cause).orElse("see 'kubectl describe job " + job.name() + "'")));
+                        .map(cause -> new Refusal(
+                                "unmade",
+                                cause,
+                                Kubectl.remedy(cause).orElse("see 'kubectl describe job " + job.name() + "'")));
     }
 
     private void refused(Optional<Refusal> refusal) {
@@ -119,7 +156,8 @@ final class MissingPods {
 
     private void waits(String kind, long count, String reason) {
         if (reported.add(kind)) {
-            messages.say("HYP-LAUNCH-009 " + count + " of " + job.pods() + " workers wait for Kubernetes: " + DisplayText.line(reason));
+            messages.say("HYP-LAUNCH-009 " + count + " of " + job.pods() + " workers wait for Kubernetes: "
+                    + DisplayText.line(reason));
         }
     }
 

@@ -31,8 +31,7 @@ record Pod(Json json) {
     }
 
     boolean hasEnded() {
-        return List.of("Succeeded", "Failed").contains(status().text("phase"))
-                || state().has("terminated");
+        return List.of("Succeeded", "Failed").contains(status().text("phase")) || state().has("terminated");
     }
 
     boolean takesWorker() {
@@ -42,7 +41,8 @@ record Pod(Json json) {
     /// The scheduler's reason, while no node is chosen.
     Optional<String> whyUnscheduled() {
         return status().objects("conditions").stream()
-                .filter(each -> each.text("type").equals("PodScheduled") && each.text("status").equals("False"))
+                .filter(each -> each.text("type").equals("PodScheduled")
+                        && each.text("status").equals("False"))
                 .map(each -> each.has("message") ? each.text("message") : each.text("reason"))
                 .findAny();
     }

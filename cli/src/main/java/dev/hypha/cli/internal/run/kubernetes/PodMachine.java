@@ -38,7 +38,15 @@ public final class PodMachine implements Machine {
     private RemoteShell exec(String script) throws IOException, InterruptedException {
         Pod current = pod.orElseThrow();
         List<String> command = pool.kubectl()
-                .command("exec", "--stdin", current.name(), "--container=" + current.container(), "--", "sh", "-c", script);
+                .command(
+                        "exec",
+                        "--stdin",
+                        current.name(),
+                        "--container=" + current.container(),
+                        "--",
+                        "sh",
+                        "-c",
+                        script);
         return RemoteShell.logIn(
                 Carrier.start(OwnSession.withTerminal(command), Carrier.Ending.KILL),
                 RemoteShell.LOGIN_MAX,
@@ -48,7 +56,8 @@ public final class PodMachine implements Machine {
     private static LaunchException explain(Pod pod, int exitCode, String said) {
         return said.matches("(?i).*(forbidden|unauthorized|denied the request).*")
                 ? Kubectl.explain(exitCode, said.replace('"' + pod.name() + "\" ", ""))
-                : LaunchException.ofSilentHost("kubectl exec has failed (" + said + "); try 'kubectl exec " + pod.name() + " -- true'");
+                : LaunchException.ofSilentHost(
+                        "kubectl exec has failed (" + said + "); try 'kubectl exec " + pod.name() + " -- true'");
     }
 
     @Override

@@ -76,11 +76,13 @@ public final class PodPool {
     private void list() throws IOException, InterruptedException {
         Kubectl kubectl = job.open();
         long begun = System.nanoTime();
-        pods = kubectl.json("", "get", "pods", "--selector=job-name=" + job.name(), "--output=json")
-                .objects("items")
-                .stream()
-                .map(Pod::new)
-                .toList();
+        pods =
+                kubectl
+                        .json("", "get", "pods", "--selector=job-name=" + job.name(), "--output=json")
+                        .objects("items")
+                        .stream()
+                        .map(Pod::new)
+                        .toList();
         listedNanos = begun;
         missing.explain(pods, kubectl);
     }

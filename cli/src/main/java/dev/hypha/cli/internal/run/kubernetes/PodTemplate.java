@@ -1,9 +1,6 @@
 package dev.hypha.cli.internal.run.kubernetes;
 
-import dev.hypha.cli.internal.run.hosts.Tool;
-import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.workers.WorkerSize;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,10 +35,12 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
 
     /// The part `template` of the Job.
     Json build() throws InterruptedException {
-        Json given = yaml.isPresent() ? read(yaml.get()) : Json.empty();
+        Json given = yaml.isPresent() ? TemplateFile.read(yaml.get()) : Json.empty();
         Json metadata = Json.empty()
                 .set("labels", given.object("metadata").object("labels").fields())
-                .set("annotations", given.object("metadata").object("annotations").fields());
+                .set(
+                        "annotations",
+                        given.object("metadata").object("annotations").fields());
         metadata.object("labels").setIfMissing("app.kubernetes.io/name", "hypha-run");
         Json spec = given.object("spec");
         if (spec.objects("containers").isEmpty()) {
@@ -53,7 +52,15 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
                 .setIfMissing("enableServiceLinks", false)
                 .setIfMissing(
                         "securityContext",
-                        Map.of("runAsNonRoot", true, "runAsUser", USER, "runAsGroup", USER, "seccompProfile", Map.of("type", "RuntimeDefault")))
+                        Map.of(
+                                "runAsNonRoot",
+                                true,
+                                "runAsUser",
+                                USER,
+                                "runAsGroup",
+                                USER,
+                                "seccompProfile",
+                                Map.of("type", "RuntimeDefault")))
                 .append("volumes", Map.of("name", VOLUME, "emptyDir", Map.of()));
         return Json.empty().set("metadata", metadata.fields()).set("spec", spec.fields());
     }
@@ -72,7 +79,8 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
                 .append("volumeMounts", Map.of("name", VOLUME, "mountPath", PRIVATE_FOLDER))
                 .append("env", granted(CPUS, "requests.cpu"))
                 .append("env", granted(MEMORY, "requests.memory"));
-        if (container.objects("env").stream().noneMatch(each -> each.text("name").equals("HOME"))) {
+        if (container.objects("env").stream()
+                .noneMatch(each -> each.text("name").equals("HOME"))) {
             container.append("env", Map.of("name", "HOME", "value", PRIVATE_FOLDER));
         }
         Json resources = container.object("resources");
@@ -90,32 +98,5 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
         if (asked.isPresent() || both.stream().noneMatch(each -> each.has(name))) {
             both.forEach(each -> each.set(name, asked.orElse(otherwise)));
         }
-    }
-
-    /// Lets kubectl read the text, because Kubernetes has its own rules for `yes` and `0440`.
-    private static Json read(String text) throws InterruptedException {
-        boolean isWhole = text.strip().startsWith("{") || text.lines().anyMatch(line -> line.startsWith("kind:"));
-        Tool.Result result = Tool.run(
-                List.of("kubectl", "patch", "--local", "--filename=-", "--type=merge", "--patch={}", "--output=json"),
-                isWhole ? text : text + (text.lines().anyMatch(line -> line.startsWith("apiVersion:")) ? "" : "\napiVersion: v1") + "\nkind: Pod\n",
-                Duration.ofMinutes(1));
-        if (result.exitCode() == Tool.NOT_FOUND) {
-            throw Kubectl.explain(result.exitCode(), result.errors());
-        } else if (!result.isSuccess()) {
-            throw wrong(result.errors());
-        } else if (result.output().lines().filter(line -> line.equals("}")).count() != 1) {
-            throw wrong("it must have one object");
-        }
-        Json object = Json.parse(result.output());
-        Json pod = object.has("template") ? object.object("template") : object;
-        if (!pod.has("spec") && !pod.has("metadata")) {
-            throw wrong("it has neither spec nor metadata");
-        }
-        return pod.object("spec").has("template") ? pod.object("spec").object("template") : pod;
-    }
-
-    private static LaunchException wrong(String cause) {
-        return LaunchException.ofScheduler(
-                "--pod-template cannot be used (" + cause + "); write a Pod, whose first container is the worker's");
     }
 }

@@ -102,7 +102,12 @@ public final class RunJob implements AutoCloseable {
         createdNanos = System.nanoTime();
         createdAt = Instant.now();
         // Validating takes a large download, and only a template can have a wrong field.
-        Json made = kubectl.json(manifest, "create", "--filename=-", "--output=json", "--validate=" + template.yaml().isPresent());
+        Json made = kubectl.json(
+                manifest,
+                "create",
+                "--filename=-",
+                "--output=json",
+                "--validate=" + template.yaml().isPresent());
         kubectl = kubectl.in(made.object("metadata").text("namespace"));
     }
 
@@ -117,17 +122,32 @@ public final class RunJob implements AutoCloseable {
         Map<String, Object> disruptions =
                 Map.of("action", "Ignore", "onPodConditions", List.of(Map.of("type", "DisruptionTarget")));
         return Map.of(
-                "apiVersion", "batch/v1",
-                "kind", "Job",
-                "metadata", Map.of("name", name, "labels", pod.object("metadata").object("labels").fields()),
-                "spec", Map.of(
-                        "parallelism", pods,
-                        "completions", ENDLESS,
-                        "backoffLimit", ENDLESS,
-                        "podFailurePolicy", Map.of("rules", List.of(disruptions)),
-                        "activeDeadlineSeconds", lease.toSeconds(),
-                        "ttlSecondsAfterFinished", 0,
-                        "template", pod.fields()));
+                "apiVersion",
+                "batch/v1",
+                "kind",
+                "Job",
+                "metadata",
+                Map.of(
+                        "name",
+                        name,
+                        "labels",
+                        pod.object("metadata").object("labels").fields()),
+                "spec",
+                Map.of(
+                        "parallelism",
+                        pods,
+                        "completions",
+                        ENDLESS,
+                        "backoffLimit",
+                        ENDLESS,
+                        "podFailurePolicy",
+                        Map.of("rules", List.of(disruptions)),
+                        "activeDeadlineSeconds",
+                        lease.toSeconds(),
+                        "ttlSecondsAfterFinished",
+                        0,
+                        "template",
+                        pod.fields()));
     }
 
     private Duration renew() throws IOException, InterruptedException {
@@ -139,7 +159,8 @@ public final class RunJob implements AutoCloseable {
         try {
             if (Kubectl.isNotFound(result) && !isClosed) {
                 create();
-                messages.say("the Job " + name + " was deleted, or this machine was away for too long; it starts again");
+                messages.say(
+                        "the Job " + name + " was deleted, or this machine was away for too long; it starts again");
             } else if (!result.isSuccess()) {
                 throw Kubectl.explain(result.exitCode(), result.errors());
             }

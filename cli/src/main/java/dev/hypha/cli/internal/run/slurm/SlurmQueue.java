@@ -68,17 +68,18 @@ public final class SlurmQueue implements AutoCloseable {
     }
 
     private Duration look() throws InterruptedException {
-        List<String> said = waiting.stream()
-                .map(each -> String.join("\n", each.errors()))
-                .toList();
+        List<String> said =
+                waiting.stream().map(each -> String.join("\n", each.errors())).toList();
         List<String> jobs = said.stream()
                 .flatMap(text -> QUEUED.matcher(text).results().limit(1))
                 .map(found -> found.group(1))
                 .toList();
         long steps = said.stream().filter(STEP_WAITS.asPredicate()).count();
         if (steps > 0 && reported.add("steps")) {
-            say(steps, "job " + srun.allocation().orElse("") + " has no free processors or memory; ask for fewer or"
-                    + " smaller workers, or add --slurm-option=--overlap if this shell is a step that holds them");
+            say(
+                    steps,
+                    "job " + srun.allocation().orElse("") + " has no free processors or memory; ask for fewer or"
+                            + " smaller workers, or add --slurm-option=--overlap if this shell is a step that holds them");
         }
         if (jobs.isEmpty()) {
             pause = PAUSE_FIRST;
@@ -91,7 +92,12 @@ public final class SlurmQueue implements AutoCloseable {
 
     private void explain(List<String> jobs) throws InterruptedException {
         List<String> all = Tool.run(
-                        List.of("squeue", "--noheader", "--states=PENDING", "--format=%r", "--jobs=" + String.join(",", jobs)),
+                        List.of(
+                                "squeue",
+                                "--noheader",
+                                "--states=PENDING",
+                                "--format=%r",
+                                "--jobs=" + String.join(",", jobs)),
                         "",
                         ANSWER_MAX)
                 .output()
@@ -105,9 +111,12 @@ public final class SlurmQueue implements AutoCloseable {
                 .toList();
         if (reported.addAll(reasons)) {
             boolean isLimit = reasons.stream().anyMatch(each -> each.matches("(Assoc|QOS|Partition|Max).*"));
-            say(all.size(), String.join(", ", reasons) + (isLimit
-                    ? "; that is a limit of your account or the partition, so ask for fewer, smaller or shorter workers"
-                    : "; they join when they start"));
+            say(
+                    all.size(),
+                    String.join(", ", reasons)
+                            + (isLimit
+                                    ? "; that is a limit of your account or the partition, so ask for fewer, smaller or shorter workers"
+                                    : "; they join when they start"));
         }
     }
 

@@ -13,7 +13,8 @@ import java.util.Optional;
 /// @param options the user's, which override the size and the name
 /// @param environment the program's
 public record Srun(String jobName, WorkerSize size, List<String> options, Map<String, String> environment) {
-    /// The first has what concerns only the program's JVM, such as the port of a debugger. The others change the output.
+    /// The first has what concerns only the program's JVM, such as the port of a debugger. The others change the
+    /// output.
     private static final List<String> NOT_INHERITED =
             List.of("JDK_JAVA_OPTIONS", "SLURM_LABELIO", "SLURM_UNBUFFEREDIO");
 

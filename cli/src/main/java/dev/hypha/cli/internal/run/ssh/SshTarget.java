@@ -82,7 +82,8 @@ public record SshTarget(String name, List<String> arguments) {
 
     private static List<String> lines(String file) {
         try {
-            Path path = Path.of(file.replaceFirst("^~(?=/)", Matcher.quoteReplacement(System.getProperty("user.home"))));
+            Path path =
+                    Path.of(file.replaceFirst("^~(?=/)", Matcher.quoteReplacement(System.getProperty("user.home"))));
             return new String(TextFiles.utf8(Files.readAllBytes(path)), UTF_8)
                     .replace('\u00a0', ' ')
                     .lines()

@@ -51,7 +51,8 @@ final class RouteBetweenWorkers implements Route {
         strangers = List.of();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            return threads.invokeAny(candidates.stream().map(RouteBetweenWorkers::probing).toList());
+            return threads.invokeAny(
+                    candidates.stream().map(RouteBetweenWorkers::probing).toList());
         } catch (ExecutionException e) {
             if (!isKnown) {
                 isKnown = true;

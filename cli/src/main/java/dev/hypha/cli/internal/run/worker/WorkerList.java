@@ -50,8 +50,8 @@ public final class WorkerList {
                 .options(NodeOptions.DEFAULT.withPlacementTimeout(outageMax));
         return isOnHosts
                 ? member.partialMesh()
-                        .transport(security ->
-                                new RoutedTransport(Transports.open(TransportOptions.DEFAULTS, security), this::routeTo))
+                        .transport(security -> new RoutedTransport(
+                                Transports.open(TransportOptions.DEFAULTS, security), this::routeTo))
                 : member;
     }
 

@@ -142,8 +142,8 @@ public final class WorkerMain {
     }
 
     /// Leaves functions an empty input, so that neither they nor the tools that they start take the heartbeats. Java
-    /// cannot move a file descriptor, so `cat` takes it over, and closing the original makes it `/dev/null`. Slurm sends
-    /// SIGTERM to each process of a job, and the input must outlast that.
+    /// cannot move a file descriptor, so `cat` takes it over, and closing the original makes it `/dev/null`. Slurm
+    /// sends SIGTERM to each process of a job, and the input must outlast that.
     private static InputStream takeInput() {
         InputStream original = System.in;
         System.setIn(InputStream.nullInputStream());
@@ -185,7 +185,8 @@ public final class WorkerMain {
 
     private ClusterRuntime start(Assignment given) {
         grace = given.grace();
-        ClusterRuntimeBuilder builder = workers.newMember(given.credentials(), Boolean.getBoolean(ON_HOST), WorkerList.OUTAGE_MAX)
+        ClusterRuntimeBuilder builder = workers.newMember(
+                        given.credentials(), Boolean.getBoolean(ON_HOST), WorkerList.OUTAGE_MAX)
                 .reconnectGrace(grace)
                 .listen(given.listen())
                 .advertise(new Endpoint.Tcp(given.address(), 0).toString())
@@ -206,7 +207,8 @@ public final class WorkerMain {
             awaitDetachedCalls();
             end(0);
         } else if (!assignment.complete(line)) {
-            workers.read(line, other -> new RouteBetweenWorkers(other, () -> output.println(CANNOT_REACH + other.name())));
+            workers.read(
+                    line, other -> new RouteBetweenWorkers(other, () -> output.println(CANNOT_REACH + other.name())));
         }
         return Duration.ZERO;
     }

@@ -118,7 +118,8 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
                 .toList();
         if (!names.isEmpty()) {
             messages.say((port == 0 ? "" : "HYP-LAUNCH-004 ") + "calls travel through " + group.kind().carrier
-                    + ", because this machine " + (port == 0 ? "reaches no port" : "does not reach port " + port) + " of "
+                    + ", because this machine " + (port == 0 ? "reaches no port" : "does not reach port " + port)
+                    + " of "
                     + (names.size() == connected.size() ? "the workers" : String.join(", ", names)));
         }
     }
@@ -203,7 +204,10 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     }
 
     private ClusterRuntime newClient(List<RuntimeListener> listeners) {
-        ClusterRuntimeBuilder builder = list.newMember(authority.issue(SpiffeId.Role.CLIENT, "program"), !areOnThisMachine(), isScheduled() ? QUEUE_MAX : WorkerList.OUTAGE_MAX)
+        ClusterRuntimeBuilder builder = list.newMember(
+                        authority.issue(SpiffeId.Role.CLIENT, "program"),
+                        !areOnThisMachine(),
+                        isScheduled() ? QUEUE_MAX : WorkerList.OUTAGE_MAX)
                 .replica()
                 .reconnectGrace(grace)
                 .connectInBackground();

@@ -23,7 +23,8 @@ public record WorkerSize(Optional<Integer> cpus, Optional<Long> memory) {
         List<String> options = new ArrayList<>();
         if (memory.isPresent()) {
             options.add("-D" + Launcher.GRANTED_MEMORY + "=" + memory.get());
-            if (!isHeapChosen && given.stream().noneMatch(each -> each.matches("-Xm[xs].*|-XX:(MaxRAM|MaxHeapSize)=.*"))) {
+            if (!isHeapChosen
+                    && given.stream().noneMatch(each -> each.matches("-Xm[xs].*|-XX:(MaxRAM|MaxHeapSize)=.*"))) {
                 options.add("-Xmx" + (long) (memory.get() * percentage(given) / 100 / 1024) + "k");
             }
         }

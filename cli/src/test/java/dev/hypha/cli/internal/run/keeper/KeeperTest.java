@@ -88,13 +88,17 @@ class KeeperTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.command()
                 .addAll(KeeperMain.javaArguments(
-                        System.getProperty("java.class.path"), Duration.ofMinutes(5), true, List.of("-no-such-option")));
+                        System.getProperty("java.class.path"),
+                        Duration.ofMinutes(5),
+                        true,
+                        List.of("-no-such-option")));
         Process keeper = command.start();
         try {
             Note secret = new Note(Note.Kind.SECRET, 0, "right");
             secret.writeTo(keeper.getOutputStream());
             keeper.getOutputStream().flush();
-            int port = Integer.parseInt(read(reader(keeper.getInputStream())).text().split(" ", -1)[1]);
+            int port = Integer.parseInt(
+                    read(reader(keeper.getInputStream())).text().split(" ", -1)[1]);
             new Note(Note.Kind.INPUT, 1, "").writeTo(keeper.getOutputStream());
             keeper.getOutputStream().close();
 

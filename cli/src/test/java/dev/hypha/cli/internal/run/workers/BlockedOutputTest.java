@@ -50,11 +50,15 @@ class BlockedOutputTest {
         Endpoint.Tcp listen = new Endpoint.Tcp("127.0.0.1", 0);
         KeptWorker worker = new KeptWorker(
                 new Host.Kept(
-                        carrier, new Host.Addresses(listen, "127.0.0.1", "127.0.0.1"), Duration.ZERO, Optional.of(wayBack)),
+                        carrier,
+                        new Host.Addresses(listen, "127.0.0.1", "127.0.0.1"),
+                        Duration.ZERO,
+                        Optional.of(wayBack)),
                 Duration.ofSeconds(1),
                 new KeeperOutput(new WorkerOutput("one", new Messages(new PrintStream(pager, true, UTF_8))), _ -> {}),
                 new WorkerList());
-        try (CarrierSession keeper = CarrierSession.ofCommand(toKeeper.getInputStream(), toCommand.getOutputStream(), () -> {})) {
+        try (CarrierSession keeper =
+                CarrierSession.ofCommand(toKeeper.getInputStream(), toCommand.getOutputStream(), () -> {})) {
             keeper.send(new Note(Note.Kind.ADDRESS, 1, "keeper"));
             keeper.send(new Note(Note.Kind.OUTPUT, 2, "hello"));
             worker.assign(new Assignment(
