@@ -13,7 +13,7 @@ runs_long() {
 
 describe_main_commands() {
     cat <<'END_OF_TEXT'
-run Runs a program with workers on this machine, on SSH hosts, or in a cluster.
+run Runs a program with workers here, over SSH, on Kubernetes or Slurm, or in a cluster.
 node Runs a worker for the functions on its class path, or lists and changes the nodes of a cluster.
 task Shows and cancels the tasks that run or wait on the nodes of a cluster.
 fn Lists the functions of a cluster's nodes.
@@ -41,7 +41,8 @@ END_OF_TEXT
 usage_run() {
     cat <<'END_OF_TEXT'
 Usage: hypha run [OPTIONS] PROGRAM [ARGUMENTS...]
-Runs a program with workers on this machine, on SSH hosts, or in a cluster.
+Runs a program with workers here, over SSH, on Kubernetes or Slurm, or in a
+cluster.
       PROGRAM                One or more .java files, a jar, a Maven project,
                                or a folder of classes or sources. All that
                                follows goes to the program.
@@ -59,11 +60,15 @@ Runs a program with workers on this machine, on SSH hosts, or in a cluster.
 
 Workers that start and end with the program:
       --workers=N            How many share this machine (default: 2).
-      --ssh=HOSTS            Start one on each of these hosts instead, as in
-                               big-1,ann@big-2:2222.
-      --ssh-config=FILE      Use this file instead of ~/.ssh/config.
-      --port=PORT            The TCP port of the worker on each host, for a
-                               firewall (default: any free one).
+      --cpus=N               The processors of each.
+      --memory=SIZE          The memory of each, as in 8GB; its heap may take a
+                               quarter.
+      --resource=NAME=AMOUNT What each has for calls, as in gpu=1, or one, as
+                               in big-1:gpu=4; repeat for more.
+      --label=KEY=VALUE      A label of each, or of one, as in big-1:disk=ssd;
+                               repeat for more.
+      --port=PORT            The TCP port of the worker on each host, if a
+                               firewall opens one (default: any free one).
   -J, --java-option=OPTION   An option for their JVMs, as in -J-Xmx8g; repeat
                                for more.
       --setting=NAME=VALUE   A setting for the program's NodeSetups; repeat for
@@ -73,6 +78,26 @@ Workers that start and end with the program:
       --workdir=DIR          The folder on each host in which functions run
                                (default: the home).
       --host-defaults        Let hosts keep their own time zone and locale.
+
+They run on this machine, or over SSH:
+      --ssh=HOSTS            One on each of these hosts, as in big-1,ann@big-2:
+                               2222; @FILE reads a list.
+      --ssh-config=FILE      Use this file instead of ~/.ssh/config.
+
+Or on Kubernetes:
+      --kubernetes=N         In so many pods, through kubectl; by default each
+                               has 1 processor and 2GB.
+      --context=NAME         The context of kubectl (default: the current one).
+      --namespace=NAME       Their namespace (default: that of the context).
+      --image=IMAGE          Their image (default: eclipse-temurin:25-jre).
+      --pod-template=FILE    A Pod in YAML with the rest, such as volumes, GPUs
+                               or tolerations.
+
+Or on Slurm:
+      --slurm=N              In so many jobs, or steps of the present
+                               allocation, through srun.
+      --slurm-option=OPTION  An option for srun, as in --slurm-option=--time=2:
+                               00:00; repeat for more.
 
 Or a cluster that runs already:
       --deploy-key=FILE      A key of 'hypha unit keygen' that its workers
@@ -86,6 +111,8 @@ Or a cluster that runs already:
 Examples:
   hypha run Thumbnails.java photos small
   hypha run --ssh big-1,ann@big-2 --class-path 'lib/*' shop.jar
+  hypha run --kubernetes 20 --cpus 4 --memory 8GB shop.jar
+  hypha run --slurm 20 --cpus 16 --slurm-option=--time=2:00:00 shop.jar
   hypha run --config hypha.yaml --deploy-key deploy.key shop.jar
 
 The program runs here, and reaches the workers by DistributedRuntime.open().
