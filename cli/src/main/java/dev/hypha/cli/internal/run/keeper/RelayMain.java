@@ -35,6 +35,7 @@ public final class RelayMain {
     /// Returns whether the keeper has listened.
     private static boolean relay(ProcessHandle keeper, int port) throws IOException, InterruptedException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setTcpNoDelay(true);
             StreamThread.start("input", () -> {
                 System.in.transferTo(socket.getOutputStream());
                 socket.shutdownOutput();

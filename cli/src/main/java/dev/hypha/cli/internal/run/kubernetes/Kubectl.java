@@ -39,12 +39,16 @@ public record Kubectl(Optional<String> context, Optional<String> namespace) {
         return command;
     }
 
-    /// Runs a command that makes short requests.
-    Tool.Result run(String input, String... words) throws InterruptedException {
+    /// A command that makes only short requests.
+    List<String> request(String... words) {
         List<String> command = command(words);
         // In a pod, this option would keep kubectl from finding the pod's own account.
         context.ifPresent(_ -> command.add("--request-timeout=10s"));
-        return Tool.run(command, input, ANSWER_MAX);
+        return command;
+    }
+
+    Tool.Result run(String input, String... words) throws InterruptedException {
+        return Tool.run(request(words), input, ANSWER_MAX);
     }
 
     /// Runs a command that prints JSON.

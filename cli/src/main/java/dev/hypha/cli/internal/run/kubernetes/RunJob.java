@@ -1,12 +1,8 @@
 package dev.hypha.cli.internal.run.kubernetes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hypha.cli.internal.run.hosts.Tool;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
-import dev.hypha.cli.internal.run.workers.OwnSession;
-import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cli.internal.support.JsonOutput;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.Durations;
@@ -19,7 +15,7 @@ import java.util.Optional;
 
 /// The Job that keeps a run's pods. It ends in one of two ways:
 ///
-/// - A shell on this machine deletes it when its input ends, so also after `kill -9`.
+/// - A [JobDeleter] deletes it when the program has ended.
 /// - Its deadline is a lease, which this class renews. Without that, Kubernetes ends all pods, also pending ones, and
 ///   deletes it.
 ///
@@ -30,9 +26,6 @@ public final class RunJob implements AutoCloseable {
     /// What the lease has beyond the grace: a renewal, the silence after which workers end, and time to come back.
     private static final Duration BEYOND_GRACE = Duration.ofSeconds(60);
 
-    private static final Duration DELETING_MAX = Duration.ofSeconds(10);
-    private static final String DELETE_AT_END_OF_INPUT = "trap '' HUP INT QUIT TERM; cat >/dev/null; exec \"$@\"";
-
     /// A Job replaces each pod that ends until so many have.
     private static final int ENDLESS = 1_000_000;
 
@@ -42,9 +35,9 @@ public final class RunJob implements AutoCloseable {
     private final Duration lease;
     private final Messages messages;
     private final BackgroundLoop renewals =
-            new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-run-lease"), this::renew);
+            new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-run-lease"), this::keep);
     private volatile Kubectl kubectl;
-    private volatile Optional<Process> deleter = Optional.empty();
+    private volatile Optional<JobDeleter> deleter = Optional.empty();
     private volatile Optional<LaunchException> refusal = Optional.empty();
     private volatile boolean exists;
     private volatile boolean isClosed;
@@ -79,91 +72,62 @@ public final class RunJob implements AutoCloseable {
         if (refusal.isPresent()) {
             throw refusal.get();
         } else if (!exists) {
-            kubectl = kubectl.pinned();
             try {
-                create();
+                begin();
             } catch (LaunchException e) {
                 refusal = Optional.of(LaunchException.finalOf(e)); // each worker would wait for the same answer
                 throw refusal.get();
             }
-            exists = true;
-            renewals.start();
         }
         return kubectl;
     }
 
-    private void create() throws IOException, InterruptedException {
-        String manifest = JsonOutput.of(manifest(template.build()));
-        if (deleter.isEmpty() && OwnSession.hasShell()) {
-            deleter = Optional.of(OwnSession.shell(DELETE_AT_END_OF_INPUT, deletion())
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start());
+    private void begin() throws IOException, InterruptedException {
+        kubectl = kubectl.pinned();
+        JobDeleter atEnd = new JobDeleter(kubectl, name);
+        deleter = Optional.of(atEnd);
+        try {
+            create();
+        } finally {
+            atEnd.creationHasEnded();
         }
+        exists = true;
+        renew(); // a run without this right would lose its pods after some minutes
+        renewals.startAfter(RENEWAL);
+    }
+
+    private void create() throws InterruptedException {
+        String manifest = JsonOutput.of(manifest(template.build()).fields());
         createdNanos = System.nanoTime();
         createdAt = Instant.now();
         // Validating takes a large download, and only a template can have a wrong field.
-        Json made = kubectl.json(
-                manifest,
-                "create",
-                "--filename=-",
-                "--output=json",
-                "--validate=" + template.yaml().isPresent());
+        String validation = "--validate=" + template.yaml().isPresent();
+        Json made = kubectl.json(manifest, "create", "--filename=-", "--output=json", validation);
         kubectl = kubectl.in(made.object("metadata").text("namespace"));
     }
 
-    private List<String> deletion() {
-        List<String> command = kubectl.command("delete", "job", name, "--ignore-not-found", "--wait=false");
-        kubectl.context().ifPresent(_ -> command.add("--request-timeout=30s"));
-        return command;
-    }
-
     /// With a policy for failures, a pod is replaced only when it has ended, so that its successor fits the quota.
-    private Map<String, Object> manifest(Json pod) {
+    private Json manifest(Json pod) {
         Map<String, Object> disruptions =
                 Map.of("action", "Ignore", "onPodConditions", List.of(Map.of("type", "DisruptionTarget")));
-        return Map.of(
-                "apiVersion",
-                "batch/v1",
-                "kind",
-                "Job",
-                "metadata",
-                Map.of(
-                        "name",
-                        name,
-                        "labels",
-                        pod.object("metadata").object("labels").fields()),
-                "spec",
-                Map.of(
-                        "parallelism",
-                        pods,
-                        "completions",
-                        ENDLESS,
-                        "backoffLimit",
-                        ENDLESS,
-                        "podFailurePolicy",
-                        Map.of("rules", List.of(disruptions)),
-                        "activeDeadlineSeconds",
-                        lease.toSeconds(),
-                        "ttlSecondsAfterFinished",
-                        0,
-                        "template",
-                        pod.fields()));
+        Json job = Json.empty().set("apiVersion", "batch/v1").set("kind", "Job");
+        job.object("metadata")
+                .set("name", name)
+                .set("labels", pod.object("metadata").object("labels").fields());
+        job.object("spec")
+                .set("parallelism", pods)
+                .set("completions", ENDLESS)
+                .set("backoffLimit", ENDLESS)
+                .set("podFailurePolicy", Map.of("rules", List.of(disruptions)))
+                .set("activeDeadlineSeconds", lease.toSeconds())
+                .set("ttlSecondsAfterFinished", 0)
+                .set("template", pod.fields());
+        return job;
     }
 
-    private Duration renew() throws IOException, InterruptedException {
-        long age = Math.max(
-                Duration.ofNanos(System.nanoTime() - createdNanos).toSeconds(),
-                Duration.between(createdAt, Instant.now()).toSeconds());
-        String patch = "{\"spec\":{\"activeDeadlineSeconds\":" + (age + 1 + lease.toSeconds()) + "}}";
-        Tool.Result result = kubectl.run("", "patch", "job", name, "--type=merge", "--patch=" + patch);
+    private Duration keep() throws InterruptedException {
         try {
-            if (Kubectl.isNotFound(result) && !isClosed) {
-                create();
-                messages.say(
-                        "the Job " + name + " was deleted, or this machine was away for too long; it starts again");
-            } else if (!result.isSuccess()) {
-                throw Kubectl.explain(result.exitCode(), result.errors());
-            }
+            renew();
             refusal = Optional.empty();
             return RENEWAL;
         } catch (LaunchException e) {
@@ -175,36 +139,36 @@ public final class RunJob implements AutoCloseable {
         }
     }
 
+    private void renew() throws InterruptedException {
+        long age = Math.max(
+                Duration.ofNanos(System.nanoTime() - createdNanos).toSeconds(),
+                Duration.between(createdAt, Instant.now()).toSeconds());
+        String patch = "{\"spec\":{\"activeDeadlineSeconds\":" + (age + 1 + lease.toSeconds()) + "}}";
+        Tool.Result result = kubectl.run("", "patch", "job", name, "--type=merge", "--patch=" + patch);
+        if (Kubectl.isNotFound(result) && !isClosed) {
+            create();
+            messages.say("the Job " + name + " was deleted, or this machine was away for too long; it starts again");
+        } else if (!result.isSuccess()) {
+            throw Kubectl.explain(result.exitCode(), result.errors());
+        }
+    }
+
     /// Deletes the Job, and does not wait for its pods.
     @Override
     public void close() {
         isClosed = true;
         renewals.close();
         try {
-            Optional<String> problem = deleter.isPresent() ? deleteBy(deleter.get()) : delete();
-            if (exists && problem.isPresent()) {
-                messages.say("the Job " + name + " is not deleted yet (" + problem.get()
-                        + "); Kubernetes does that within " + Durations.text(lease));
+            if (exists) { // otherwise the deleter makes sure after this JVM
+                deleter.orElseThrow()
+                        .delete()
+                        .ifPresent(problem -> messages.say("the Job " + name + " is not deleted yet (" + problem
+                                + "); Kubernetes does that within " + Durations.text(lease)));
             }
         } catch (IOException e) {
             // The lease ends it.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private static Optional<String> deleteBy(Process shell) throws IOException, InterruptedException {
-        shell.getOutputStream().close();
-        if (!shell.waitFor(DELETING_MAX)) {
-            return Optional.of("Kubernetes does not answer");
-        }
-        return shell.exitValue() == 0
-                ? Optional.empty()
-                : Optional.of(DisplayText.line(new String(shell.getErrorStream().readAllBytes(), UTF_8).strip()));
-    }
-
-    private Optional<String> delete() throws InterruptedException {
-        Tool.Result result = Tool.run(deletion(), "", DELETING_MAX);
-        return result.isSuccess() ? Optional.empty() : Optional.of(result.errors());
     }
 }

@@ -81,13 +81,12 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     public void start(RunDescription run, List<RuntimeListener> listeners) throws InterruptedException {
         ClusterRuntime client = newClient(listeners);
         prepared.set(client);
-        while (!mayBegin()) {
-            Thread.sleep(CONNECTING_PAUSE);
-        }
-        hasBegun = true;
-        List<String> expected = running();
-        supervisors.forEach(Supervisor::heartbeat);
-        List<String> connected = awaitConnections(client, expected);
+        List<String> expected;
+        List<String> connected;
+        do { // a scheduler may take the first worker back at once
+            expected = awaitWorkers();
+            connected = awaitConnections(client, expected);
+        } while (isScheduled() && connected.isEmpty() && !running().containsAll(expected));
         if (!connected.containsAll(expected)) {
             client.connectionProblems().forEach(messages::say);
         }
@@ -99,6 +98,16 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
         messages.say("running on " + String.join(", ", connected)
                 + (connected.size() < all ? " (" + connected.size() + " of " + all + " workers)" : ""));
         reportTunnels(connected);
+    }
+
+    /// Returns those that run when the program may begin.
+    private List<String> awaitWorkers() throws InterruptedException {
+        while (!mayBegin()) {
+            Thread.sleep(CONNECTING_PAUSE);
+        }
+        hasBegun = true;
+        supervisors.forEach(Supervisor::heartbeat);
+        return running();
     }
 
     private boolean mayBegin() {
