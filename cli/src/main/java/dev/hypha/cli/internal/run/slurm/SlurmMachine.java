@@ -52,13 +52,7 @@ public record SlurmMachine(String name, Srun srun, SlurmQueue queue) implements 
     @Override
     public Site describe(RemoteShell shell) throws IOException, InterruptedException {
         String address = addressOf(shell.call("variable", "SLURMD_NODENAME"));
-        Optional<Long> ofTask = shell.number("SLURM_CPUS_PER_TASK");
-        Optional<Long> cpus = ofTask.isPresent() ? ofTask : shell.number("SLURM_CPUS_ON_NODE");
-        Optional<Long> perCpu = shell.number("SLURM_MEM_PER_CPU");
-        Optional<Long> mebibytes = shell.number("SLURM_MEM_PER_NODE").or(() -> perCpu.map(it -> it * cpus.orElse(1L)));
-        WorkerSize size = new WorkerSize(
-                srun.size().cpus().or(() -> cpus.map(Math::toIntExact)),
-                srun.size().memory().or(() -> mebibytes.map(it -> it << 20)));
+        WorkerSize size = SlurmGrant.of(shell, srun.size());
         boolean sharesFolder =
                 shell.call("folder").equals(Path.of("").toRealPath().toString());
         return new Site("0.0.0.0", address, address, size, Site.drainWithin(queue.killWait()), sharesFolder);

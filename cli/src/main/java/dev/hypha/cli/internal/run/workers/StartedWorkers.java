@@ -98,6 +98,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
         messages.say("running on " + String.join(", ", connected)
                 + (connected.size() < all ? " (" + connected.size() + " of " + all + " workers)" : ""));
         reportTunnels(connected);
+        hasBegun = true;
     }
 
     /// Returns those that run when the program may begin.
@@ -105,8 +106,6 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
         while (!mayBegin()) {
             Thread.sleep(CONNECTING_PAUSE);
         }
-        hasBegun = true;
-        supervisors.forEach(Supervisor::heartbeat);
         return running();
     }
 
@@ -149,16 +148,20 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
 
     @Override
     public void ready(Host host, boolean isSuccessor) {
+        supervisors.forEach(Supervisor::heartbeat);
         if (hasBegun) {
             messages.say(host.name(), isSuccessor ? "the worker is back" : "the worker has joined");
-            supervisors.forEach(Supervisor::heartbeat);
         }
     }
 
     /// A worker that is just ending cannot be reached either.
     @Override
     public void cannotReach(Host host, String other) {
-        if (clients.stream().anyMatch(client -> connected(client).contains(other)) && !isDivided.getAndSet(true)) {
+        boolean isEnding = !running().contains(other)
+                || clients.stream()
+                        .flatMap(client -> client.nodes().stream())
+                        .anyMatch(node -> node.id().name().equals(other) && node.state() == NodeInfo.State.DRAINING);
+        if (!isEnding && !isDivided.getAndSet(true)) {
             messages.say("HYP-LAUNCH-010 " + host.name() + " cannot connect to " + other + ", so nested calls stay with"
                     + " the workers that they reach, and shared values come from this machine; to change that, open a"
                     + " TCP port between the hosts, and name it with --port");

@@ -126,9 +126,9 @@ final class Supervisor {
         WorkerList.Entry entry = new WorkerList.Entry(
                 name(), new Endpoint.Tcp(addresses.outer(), port), new Endpoint.Tcp(addresses.inner(), port));
         list.put(entry, process.routeTo(entry));
+        isRunning = true;
         owner.ready(host, hasRun);
         hasRun = true;
-        isRunning = true;
         lastProblem = "";
         return process;
     }
