@@ -50,6 +50,7 @@ public final class KeeperMain {
     private final CountDownLatch ending = new CountDownLatch(1);
     private final Semaphore strangers = new Semaphore(STRANGERS_MAX);
     private final AtomicReference<Optional<CarrierSession>> carrier = new AtomicReference<>(Optional.empty());
+    private volatile boolean hadFarewell;
 
     private KeeperMain(Process worker, boolean outlivesCarrier) {
         this.worker = worker;
@@ -91,10 +92,12 @@ public final class KeeperMain {
                                 builder.environment().remove(name));
             }
         }
-        new KeeperMain(builder.start(), Boolean.parseBoolean(arguments[1])).run(Long.parseLong(arguments[0]));
+        KeeperMain keeper = new KeeperMain(builder.start(), Boolean.parseBoolean(arguments[1]));
+        System.exit(keeper.run(Long.parseLong(arguments[0])));
     }
 
-    private void run(long missedHeartbeatsMax) throws IOException, InterruptedException {
+    /// Returns the exit code, by which a job of Slurm knows that nobody may be left to free it.
+    private int run(long missedHeartbeatsMax) throws IOException, InterruptedException {
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             kept.add(
                     Note.Kind.ADDRESS,
@@ -115,6 +118,7 @@ public final class KeeperMain {
                 worker.toHandle().destroyForcibly();
             }
         }
+        return hadFarewell ? 0 : WorkerMain.DESERTED;
     }
 
     private void stopWorker() throws InterruptedException {
@@ -199,7 +203,10 @@ public final class KeeperMain {
             switch (note.kind()) {
                 case INPUT -> input.println(note.text());
                 case END_OF_INPUT -> input.close();
-                case FAREWELL -> end();
+                case FAREWELL -> {
+                    hadFarewell = true;
+                    end();
+                }
                 default -> throw new IOException("the command cannot send " + note.kind());
             }
         }

@@ -1,5 +1,6 @@
 package dev.hypha.cli.internal.run.slurm;
 
+import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.cli.internal.run.workers.OwnSession;
 import dev.hypha.cli.internal.run.workers.WorkerSize;
 import java.util.ArrayList;
@@ -17,6 +18,11 @@ public record Srun(String jobName, WorkerSize size, List<String> options, Map<St
     /// output.
     private static final List<String> NOT_INHERITED =
             List.of("JDK_JAVA_OPTIONS", "SLURM_LABELIO", "SLURM_UNBUFFEREDIO");
+
+    /// Only `srun` frees its job, so one whose login node is gone would stay until its time limit. The code is that of
+    /// a shell or a keeper that has heard nothing for too long.
+    static final String CANCEL_IF_DESERTED = "trap : TERM; sh; code=$?; [ $code != " + WorkerMain.DESERTED
+            + " ] || scancel \"$SLURM_JOB_ID\"; exit $code";
 
     /// The job of which the workers are steps, if the program runs in one.
     Optional<String> allocation() {
@@ -46,6 +52,9 @@ public record Srun(String jobName, WorkerSize size, List<String> options, Map<St
         }
         options.forEach(each -> words.addAll(split(each)));
         words.addAll(List.of("--nodes=1", "--ntasks=1", "sh"));
+        if (allocation().isEmpty()) {
+            words.addAll(List.of("-c", CANCEL_IF_DESERTED));
+        }
         return words;
     }
 

@@ -39,7 +39,7 @@
         watch_for_silence </dev/null >/dev/null 2>&1 3<&- 4>&- &
         watcher=$!
         trap 'kill $watcher $receiver 2>/dev/null; rm -rf "$draft"' EXIT
-        trap 'exit 1' HUP PIPE TERM
+        trap 'exit 75' HUP PIPE TERM # as a keeper that nobody has said farewell to
         answer "$cache"
     }
 

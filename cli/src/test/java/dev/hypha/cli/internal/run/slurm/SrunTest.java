@@ -19,7 +19,7 @@ class SrunTest {
     void theUsersOptionsComeAfterTheSizeAndEachWorkerStaysOneTask() {
         assertEquals(
                 "srun|--job-name=hypha-1|--mpi=none|--cpus-per-task=4|--mem=1536M|-p|gpu|--comment=a b|-n9"
-                        + "|--nodes=1|--ntasks=1|sh",
+                        + "|--nodes=1|--ntasks=1|sh|-c|" + Srun.CANCEL_IF_DESERTED,
                 line(
                         new WorkerSize(Optional.of(4), Optional.of(1536L << 20)),
                         List.of("-p gpu", "--comment=a b", "-n9"),
