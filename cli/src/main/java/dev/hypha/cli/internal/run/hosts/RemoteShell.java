@@ -42,6 +42,8 @@ public final class RemoteShell {
 
     /// Explains why the command that gave a shell has ended.
     public interface Failures {
+        /// Returns the cause and the remedy.
+        ///
         /// @param said the last lines that it has printed
         LaunchException explain(int exitCode, String said);
     }

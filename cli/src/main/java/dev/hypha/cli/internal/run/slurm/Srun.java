@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The command that gives one worker a shell. It needs no `--unbuffered`, because all that a host sends is lines.
 ///
@@ -24,9 +25,16 @@ public record Srun(String jobName, WorkerSize size, List<String> options, Map<St
     static final String CANCEL_IF_DESERTED = "trap : TERM; sh; code=$?; [ $code != " + WorkerMain.DESERTED
             + " ] || scancel \"$SLURM_JOB_ID\"; exit $code";
 
-    /// The job of which the workers are steps, if the program runs in one.
+    /// The job of which the workers are steps, if the program runs in one or an option names one. It is not the run's
+    /// to cancel.
     Optional<String> allocation() {
-        return Optional.ofNullable(environment.get("SLURM_JOB_ID")).filter(id -> !id.isBlank());
+        return Stream.concat(
+                        options.stream()
+                                .filter(each -> each.startsWith("--jobi"))
+                                .map(each -> each.replaceFirst(".*[= ]", "")),
+                        Stream.of("SLURM_JOB_ID", "SLURM_JOBID").map(name -> environment.getOrDefault(name, "")))
+                .filter(id -> !id.isBlank())
+                .findFirst();
     }
 
     ProcessBuilder command() {

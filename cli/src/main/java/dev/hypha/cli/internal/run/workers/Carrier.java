@@ -12,20 +12,26 @@ import java.util.List;
 /// A command on this machine whose streams lead to a host, such as `ssh`. Its input ends with [Note#FAREWELL] even if
 /// this JVM is killed, because a host could not tell that from a broken link. Windows has no shell to say it.
 public final class Carrier {
-    /// Passes the input on, says the farewell, and ends a command that then stays. Its first line is that command's id.
+    /// Passes the input on, says the farewell, and ends a command that then stays, with its proxies. Its first line is
+    /// that command's id.
     private static final String FEEDER = """
             trap '' HUP INT QUIT TERM
             read -r command
             cat
             printf '\\n%s\\n' "$1"
             exec >&-
-            seconds=$2
+            proxies=$([ "$3" = TERM ] || pgrep -P "$command")
+            seconds=0
             while kill -0 "$command"; do
-                [ "$seconds" -gt 0 ] || { kill "-$3" "$command"; break; }
+                [ "$seconds" -lt "$2" ] || { kill "-$3" "$command"; break; }
                 sleep 1
-                seconds=$((seconds - 1))
+                seconds=$((seconds + 1))
             done
+            [ "$seconds" -lt 3 ] || kill -KILL $proxies
             """;
+
+    /// By then `ssh` has started its proxies.
+    private static final Duration PROXIES_STARTED = Duration.ofSeconds(1);
 
     /// How a command is ended that does not end with its input.
     public enum Ending {
@@ -45,6 +51,9 @@ public final class Carrier {
     private final Process feeder;
     private final Ending ending;
     private final LastLines errors;
+
+    /// They ignore the SIGHUP by which `ssh` ends them, as it does itself, and outlast it on a link that hangs.
+    private volatile List<ProcessHandle> proxies = List.of();
 
     /// @param feeder the process that takes the command's input, which may be the same
     Carrier(Process process, Process feeder, Ending ending) {
@@ -67,7 +76,20 @@ public final class Carrier {
         Carrier carrier = new Carrier(both.getLast(), both.getFirst(), ending);
         carrier.input().write((carrier.process.pid() + "\n").getBytes(UTF_8));
         carrier.input().flush();
+        if (ending == Ending.KILL) {
+            WorkerProcess.thread("proxies").start(carrier::findProxies);
+        }
         return carrier;
+    }
+
+    private void findProxies() {
+        try {
+            if (!process.waitFor(PROXIES_STARTED)) {
+                proxies = process.descendants().toList();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     public OutputStream input() {
@@ -96,6 +118,7 @@ public final class Carrier {
             process.toHandle().destroy();
         } else {
             killWithChildren(process);
+            proxies.forEach(ProcessHandle::destroyForcibly);
         }
         // A shared SSH connection hands the streams to its master, which would still pass a farewell on.
         killWithChildren(feeder);

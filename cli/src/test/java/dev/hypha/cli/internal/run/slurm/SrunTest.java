@@ -27,6 +27,13 @@ class SrunTest {
     }
 
     @Test
+    void aJobThatAnOptionNamesIsNeverCancelled() {
+        assertEquals(
+                "srun|--job-name=hypha-1|--mpi=none|--exact|--jobid=7|--nodes=1|--ntasks=1|sh",
+                line(NO_SIZE, List.of("--jobid=7"), Map.of()));
+    }
+
+    @Test
     void aStepLeavesTheRestOfItsNodeToTheOthers() {
         assertEquals(
                 "srun|--job-name=hypha-1|--mpi=none|--cpus-per-task=2|--exact|--mem=0|--nodes=1|--ntasks=1|sh",
