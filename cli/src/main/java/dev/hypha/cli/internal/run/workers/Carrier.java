@@ -20,14 +20,14 @@ public final class Carrier {
             cat
             printf '\\n%s\\n' "$1"
             exec >&-
-            proxies=$([ "$3" = TERM ] || pgrep -P "$command")
             seconds=0
-            while kill -0 "$command"; do
-                [ "$seconds" -lt "$2" ] || { kill "-$3" "$command"; break; }
-                sleep 1
-                seconds=$((seconds + 1))
+            for each in "$command" $([ "$3" = TERM ] || pgrep -P "$command"); do
+                while kill -0 "$each"; do
+                    [ "$seconds" -lt "$2" ] || { kill "-$3" "$each"; break; }
+                    sleep 1
+                    seconds=$((seconds + 1))
+                done
             done
-            [ "$seconds" -lt 3 ] || kill -KILL $proxies
             """;
 
     /// By then `ssh` has started its proxies.
