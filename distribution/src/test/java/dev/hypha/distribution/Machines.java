@@ -1,0 +1,135 @@
+package dev.hypha.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import dev.hypha.testkit.internal.Checkout;
+import dev.hypha.testkit.internal.Installed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A user's machine and the hosts `host-1`, `host-2` and so on, which a script of `src/test/servers` runs in namespaces
+/// of its own. Nothing of them is left after [#close], or after this JVM has been killed.
+///
+/// This JVM reaches none of their addresses. Programs do, behind the words of [#onUsersMachine].
+final class Machines implements AutoCloseable {
+    private static final Path SCRIPTS = Checkout.file("distribution/src/test/servers");
+
+    /// Has the configurations, logs and homes, until the machines end.
+    final Path folder;
+
+    final List<String> hosts;
+    private final Process script;
+    /// The folder in `/proc` of a process in the router's namespaces.
+    private final Path router;
+
+    private Machines(String name, Path parent, int count) throws IOException, InterruptedException {
+        Programs.need(Programs.attempt("unshare", "--net", "--mount", "true").exit() == 0, "root");
+        Programs.need(areInstalled("nft", "ip"), "nftables and iproute2");
+        folder = parent.toRealPath().resolve(name);
+        hosts = IntStream.rangeClosed(1, count).mapToObj(it -> "host-" + it).toList();
+        // It must outlive this JVM to clean up. So it is no ChildJvm, and has its own process group.
+        script = Programs.builder(List.of("setsid", SCRIPTS.resolve(name + ".sh"), folder, count))
+                .start();
+        awaitReady();
+        router = Path.of("/proc/" + script.children().findFirst().orElseThrow().pid());
+    }
+
+    /// Starts hosts with an `sshd` each, behind a jump host. Skips the test if the machine lacks something.
+    static Machines behindJumpHost(Path parent, int hosts) throws IOException, InterruptedException {
+        Programs.need(areInstalled("sshd"), "sshd");
+        return new Machines("ssh", parent, hosts);
+    }
+
+    /// Starts Slurm, with the user's machine as its login node. Skips the test if the machine lacks something.
+    static Machines withSlurm(Path parent, int nodes) throws IOException, InterruptedException {
+        Programs.need(areInstalled("munged", "slurmctld", "slurmd", "srun"), "Slurm");
+        return new Machines("slurm", parent, nodes);
+    }
+
+    private static boolean areInstalled(String... programs) {
+        return Stream.of(programs)
+                .allMatch(it -> Installed.program(it).isPresent() || Files.isExecutable(Path.of("/usr/sbin", it)));
+    }
+
+    private void awaitReady() throws IOException {
+        StringBuilder output = new StringBuilder();
+        for (String line = ""; !line.equals("ready"); output.append(line).append('\n')) {
+            line = script.inputReader().readLine();
+            assertNotNull(line, () -> "the servers did not start:\n" + output);
+        }
+    }
+
+    /// The words before a command that runs on the user's machine.
+    List<String> onUsersMachine() {
+        return List.of(
+                "nsenter",
+                "--net=" + networkFile("user"),
+                SCRIPTS.resolve("as-machine.sh").toString(),
+                folder.toString(),
+                "user");
+    }
+
+    private Path networkFile(String machine) {
+        return router.resolve("root/run/netns/" + machine);
+    }
+
+    /// Drops all packets from and to the user's machine. No connection is reset.
+    void cutUsersLink() throws InterruptedException {
+        addRule("user_link drop");
+    }
+
+    /// Drops all packets from one host to another.
+    void blockBetweenHosts() throws InterruptedException {
+        addRule("between_hosts drop");
+    }
+
+    /// Lets the user's machine reach all ports of the hosts.
+    void openAllPorts() throws InterruptedException {
+        addRule("allowed accept");
+    }
+
+    private void addRule(String rule) throws InterruptedException {
+        Programs.run("nsenter", "--net=" + router.resolve("ns/net"), "/usr/sbin/nft", "add rule ip router " + rule);
+    }
+
+    /// Runs a command in the network of the jump host or controller, which no test cuts off.
+    String runOnGate(Object... words) throws InterruptedException {
+        return Programs.run(RunFixture.join(
+                words, "nsenter", "--net=" + networkFile("gate"), SCRIPTS.resolve("as-machine.sh"), folder, "gate"));
+    }
+
+    /// The commands that run on the hosts, except the servers' own.
+    List<String> processes() throws IOException {
+        List<String> commands = new ArrayList<>();
+        for (String host : hosts) {
+            Network.of(networkFile(host)).processes().stream()
+                    .map(Network::commandOf)
+                    .filter(command -> !command.matches("(sshd|sshd-session|slurmd|slurmstepd)[: ].*"))
+                    .forEach(command -> commands.add(host + ": " + command));
+        }
+        return commands;
+    }
+
+    /// The files in the homes and the temporary folders, except cached code and the counters of killed JVMs.
+    List<String> files() throws InterruptedException {
+        String found = Programs.attempt("find", folder, "-mindepth", 2, "-type", "f", "-printf", "%P\\n")
+                .output();
+        return found.lines()
+                .filter(file -> file.matches("(home|homes|tmp)/.*"))
+                .filter(file -> !file.matches(".*(\\.jar|-classes(\\.list\\..*)?|/hsperfdata_.*)"))
+                .toList();
+    }
+
+    /// Ends all processes of the hosts at once, and waits until nothing is left.
+    @Override
+    public void close() throws IOException {
+        script.getOutputStream().close();
+        assertEquals(0, script.onExit().join().exitValue(), "the exit code of the servers' script");
+    }
+}
