@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,9 @@ abstract class RunFixture {
     /// For the commands that start from now on.
     final Map<String, String> variables = new HashMap<>();
 
+    /// The words before the commands that start from now on, which can put them on another machine.
+    final List<String> prefix = new ArrayList<>();
+
     @TempDir
     Path folder;
 
@@ -55,6 +59,12 @@ abstract class RunFixture {
         }
     }
 
+    /// Closes it after the test, and after all that starts later.
+    <T extends AutoCloseable> T closeAtEnd(T server) {
+        started.push(server);
+        return server;
+    }
+
     SshServer host(String name, String login) throws Exception {
         SshServer server = new SshServer(name, folder.resolve("ssh_config"), login);
         started.push(server);
@@ -63,8 +73,8 @@ abstract class RunFixture {
 
     ChildJvm hypha(Object... words) throws IOException {
         // A shell starts background jobs with Ctrl-C ignored, and their children inherit that.
-        ProcessBuilder builder = Programs.builder(
-                List.of(join(words, "env", "--default-signal=INT", Programs.HOME.resolve("bin/hypha"))));
+        Object[] command = join(words, "env", "--default-signal=INT", Programs.HOME.resolve("bin/hypha"));
+        ProcessBuilder builder = Programs.builder(List.of(join(command, prefix.toArray())));
         builder.environment().putAll(variables);
         builder.environment().put("XDG_CACHE_HOME", CACHE.toString());
         // With -Xshare, the launcher makes no cache of classes in the background.

@@ -1,0 +1,79 @@
+package dev.hypha.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.Trial;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `hypha run --ssh` from a machine that reaches only port 22 of a jump host.
+@Tag("trial")
+class RunBehindJumpHostTest extends HostsSuite {
+    private Machines machines;
+
+    @BeforeEach
+    void startHosts() throws Exception {
+        machines = closeAtEnd(Machines.behindJumpHost(folder, 3));
+    }
+
+    @Override
+    List<String> onUsersMachine() {
+        return machines.onUsersMachine();
+    }
+
+    @Override
+    List<Object> workers(int count) throws IOException {
+        Path list = Files.write(Files.createTempFile(folder, "hosts", ".txt"), machines.hosts.subList(0, count));
+        return List.of("--ssh", "@" + list, "--ssh-config", machines.folder.resolve("ssh_config"));
+    }
+
+    @Override
+    String worker(int number) {
+        return "host-" + number;
+    }
+
+    @Override
+    List<String> leftOnHosts() throws Exception {
+        return Stream.concat(machines.processes().stream(), machines.files().stream())
+                .toList();
+    }
+
+    @Override
+    void cutUsersLink() throws InterruptedException {
+        machines.cutUsersLink();
+    }
+
+    @Override
+    void blockBetweenHosts() throws InterruptedException {
+        machines.blockBetweenHosts();
+    }
+
+    /// Both numbers are above the ten logins that may begin together at the jump host.
+    @Test
+    @Tag("long")
+    void hostsByTheDozenAllJoinThroughOneJumpHost() throws Exception {
+        int count = Trial.size(12, 30);
+        machines.close();
+        machines = closeAtEnd(Machines.behindJumpHost(folder, count));
+
+        ChildJvm errands = errands(count, "--cpus=1", "--memory=384MB");
+        for (int workers = 1; workers <= count; workers++) {
+            ask(errands, "await " + workers);
+        }
+
+        assertEquals(times(count, "first edition"), ask(errands, "edition"));
+        assertThumbnailsEqualThoseOfAPlainLoop(errands);
+        assertFalse(finish(errands).contains("HYP-LAUNCH"), errands::output);
+        String jumpHostsLog = Files.readString(machines.folder.resolve("gate.log"));
+        assertFalse(jumpHostsLog.contains("MaxStartups"), jumpHostsLog);
+        assertNothingIsLeft();
+    }
+}

@@ -1,0 +1,202 @@
+package dev.hypha.distribution;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.ChildJvm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `hypha run --kubernetes` from a machine that reaches only the API server. Each test has its own [KubernetesUser].
+@Tag("trial")
+class RunOnKubernetesTest extends SchedulerSuite {
+    private static final AtomicInteger USERS = new AtomicInteger();
+    private static KubernetesCluster cluster;
+
+    private KubernetesUser user;
+
+    @BeforeAll
+    static void startCluster(@TempDir Path parent) throws Exception {
+        cluster = new KubernetesCluster(parent);
+        cluster.importJre(KubernetesUser.IMAGE);
+    }
+
+    @AfterAll
+    static void stopCluster() throws IOException {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @BeforeEach
+    void addUser() throws Exception {
+        user = new KubernetesUser(cluster, "team-" + USERS.incrementAndGet(), folder);
+        // The pods of a failed test would take the room of the next one.
+        closeAtEnd(() -> user.admin("delete", "jobs,pods", "--all", "--now"));
+    }
+
+    @Override
+    List<String> onUsersMachine() {
+        return user.onOwnMachine();
+    }
+
+    @Override
+    List<Object> workers(int count) {
+        return List.of("--kubernetes", count);
+    }
+
+    @Override
+    List<String> leftOnHosts() throws InterruptedException {
+        return user.list("jobs,pods");
+    }
+
+    @Override
+    void cutUsersLink() throws InterruptedException {
+        cluster.cutUsersLink(true);
+        closeAtEnd(() -> cluster.cutUsersLink(false));
+    }
+
+    @Override
+    void blockBetweenHosts() throws InterruptedException {
+        cluster.blockBetweenPods(true);
+        closeAtEnd(() -> cluster.blockBetweenPods(false));
+    }
+
+    @Override
+    int room() throws InterruptedException {
+        return Math.min(super.room(), Integer.parseInt(allocatable("cpu")));
+    }
+
+    @Override
+    Object[] roomForTwo() throws InterruptedException {
+        long megabytes = Long.parseLong(allocatable("memory").replace("Ki", "")) / 1024;
+        return new Object[] {"--memory=" + megabytes * 2 / 5 + "MB"};
+    }
+
+    private static String allocatable(String resource) throws InterruptedException {
+        return cluster.kubectl("get", "nodes", "--output=jsonpath={.items[0].status.allocatable." + resource + "}");
+    }
+
+    @Override
+    String lackOfRoom() {
+        return "Insufficient";
+    }
+
+    @Override
+    void evict() throws Exception {
+        user.evict(Await.value(() -> user.list("pods"), pods -> pods.size() == 1)
+                .getFirst()
+                .replace("pod/", ""));
+    }
+
+    @Test
+    @Tag("long")
+    void hostsWithAWrongImageAreRefused() throws Exception {
+        assertRefused(errands(2, "--image", "registry.invalid/jre:25"), "registry.invalid/jre:25", "--image");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsAreRefusedWithoutTheRightToCreateJobs() throws Exception {
+        user.revoke("jobs");
+
+        assertRefused(errands(2), "cannot create resource \"jobs\"", "right");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsAreRefusedWithoutTheRightToExec() throws Exception {
+        user.revoke("exec");
+
+        assertRefused(errands(2), "pods/exec", "right");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsAreRefusedByAFullQuota() throws Exception {
+        limitPods(0);
+
+        assertRefused(errands(2), "exceeded quota", "few-pods");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsWithinAQuotaRunTheBatchWithoutTheOthers() throws Exception {
+        limitPods(1);
+        ChildJvm errands = errands(3);
+
+        errands.await("exceeded quota");
+        assertThumbnailsEqualThoseOfAPlainLoop(errands);
+        finish(errands);
+        assertNothingIsLeft();
+    }
+
+    private void limitPods(int count) throws InterruptedException {
+        user.admin("create", "quota", "few-pods", "--hard=pods=" + count);
+        user.admin("wait", "quota/few-pods", "--for=jsonpath={.status.used.pods}=0");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsRunACallOnceAlthoughKubectlIsKilled() throws Exception {
+        ChildJvm errands = errandsOnAll(1);
+        List<String> pods = user.list("pods");
+        ask(errands, "hold-once");
+        errands.await("a call is held");
+
+        List<ProcessHandle> carriers = usersNetwork().processes().stream()
+                .filter(process -> Network.commandOf(process).matches("(?s)\\S*kubectl .*\\bexec .*"))
+                .toList();
+        assertNotEquals(List.of(), carriers);
+        carriers.forEach(ProcessHandle::destroyForcibly);
+        errands.await("has resumed");
+
+        assertHas(ask(errands, "release"), "Success");
+        assertEquals(pods, user.list("pods"));
+        assertFalse(finish(errands).contains("is lost"), errands::output);
+        assertEquals(1, linesWith(errands, "a call is held"), errands::output);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("long")
+    void hostsArePodsOfTheTemplateInTheNamedContextAndNamespace() throws Exception {
+        runAsUser("kubectl", "config", "set-context", "other", "--cluster=test", "--user=admin", "--namespace=none");
+        runAsUser("kubectl", "config", "unset", "current-context");
+        Path template = Files.writeString(folder.resolve("pod.yaml"), """
+                metadata:
+                  labels: {team: maps}
+                spec:
+                  containers:
+                    - name: worker
+                      env: [{name: REGION, value: north}]
+                """);
+
+        ChildJvm errands = errandsOnAll(
+                1, "--context=other", "--namespace=" + user.namespace, "--pod-template=" + template, "--memory=600MB");
+
+        assertEquals("[north]", ask(errands, "variable REGION"));
+        assertEquals(
+                "1 600Mi",
+                user.admin(
+                        "get",
+                        "pods",
+                        "--selector=team=maps,app.kubernetes.io/name=hypha-run",
+                        "--output=jsonpath={..spec.containers[0].resources.requests['cpu', 'memory']}"));
+        assertEquals("", user.admin("logs", user.list("pods").getFirst()), "no key may reach the pod's log");
+        finish(errands);
+        assertNothingIsLeft();
+    }
+}

@@ -1,0 +1,139 @@
+package dev.hypha.distribution;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.ChildJvm;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `hypha run --slurm` on a login node that reaches only the ports of Slurm, and shares its home with three nodes.
+@Tag("trial")
+class RunOnSlurmTest extends SchedulerSuite {
+    private Machines machines;
+
+    @BeforeEach
+    void startSlurm() throws Exception {
+        machines = closeAtEnd(Machines.withSlurm(folder, 3));
+    }
+
+    @Override
+    List<String> onUsersMachine() {
+        List<String> login = List.of("env", "--unset=XDG_CACHE_HOME", "HOME=" + machines.folder + "/home", conf());
+        return Stream.concat(machines.onUsersMachine().stream(), login.stream()).toList();
+    }
+
+    private String conf() {
+        return "SLURM_CONF=" + machines.folder.resolve("slurm.conf");
+    }
+
+    private String runOnController(Object... words) throws InterruptedException {
+        return machines.runOnGate(join(words, "env", conf()));
+    }
+
+    @Override
+    List<Object> workers(int count) {
+        return List.of("--slurm", count);
+    }
+
+    @Override
+    List<String> leftOnHosts() throws Exception {
+        return Stream.of(jobs("%j %T"), machines.processes(), machines.files())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<String> jobs(String format) throws InterruptedException {
+        return runOnController("squeue", "--noheader", "--format", format)
+                .lines()
+                .toList();
+    }
+
+    @Override
+    void cutUsersLink() throws InterruptedException {
+        machines.cutUsersLink();
+    }
+
+    @Override
+    void blockBetweenHosts() throws InterruptedException {
+        machines.blockBetweenHosts();
+    }
+
+    @Override
+    Object[] roomForTwo() {
+        return new Object[] {"--cpus=2", "--slurm-option=--partition=small"};
+    }
+
+    @Override
+    String lackOfRoom() {
+        return "(Resources|Priority)";
+    }
+
+    /// An urgent job that needs all nodes preempts it.
+    @Override
+    void evict() throws InterruptedException {
+        runOnController("srun", "--partition=urgent", "--nodes=3", "--exclusive", "--input=none", "true");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsOfAnUnknownPartitionAreRefused() throws Exception {
+        assertRefused(errands(2, "--slurm-option=--partition=huge"), "invalid partition", "sinfo");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsLargerThanAnyNodeAreRefused() throws Exception {
+        assertRefused(errands(2, "--memory=64GB"), "Memory specification can not be satisfied", "--memory");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsAreJobsOfTheSizeThatWasAskedForAlsoWithoutAFirewall() throws Exception {
+        machines.openAllPorts();
+        ChildJvm errands = errandsOnAll(2, "--cpus=2", "--memory=600MB", "--slurm-option=--time=7");
+
+        assertEquals(times(2, "2 600M 7:00"), jobs("%C %m %l").toString());
+        jobs("%j").forEach(name -> assertHas(name, "hypha-"));
+        assertEquals(times(2, 2), ask(errands, "processors"));
+        assertThumbnailsEqualThoseOfAPlainLoop(errands);
+        finish(errands);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("long")
+    void hostsAreStepsOfThePresentAllocation() throws Exception {
+        List<String> allocation = List.of("salloc", "--job-name=mine", "--nodes=2", "--ntasks=2");
+        ChildJvm errands = startWithin(allocation, 2, ERRANDS, THUMBNAILS);
+        ask(errands, "await 2");
+
+        assertEquals(List.of("mine"), jobs("%j"));
+        assertEquals(times(2, jobs("%i").getFirst()), ask(errands, "variable SLURM_JOB_ID"));
+        assertEquals(times(2, worker(1)), ask(errands, "relay " + worker(1)));
+        assertThumbnailsEqualThoseOfAPlainLoop(errands);
+        finish(errands);
+        assertNothingIsLeft();
+    }
+
+    /// The shortest limit is a minute, and Slurm looks twice a minute.
+    @Test
+    @Tag("long")
+    void hostsThatMeetTheirTimeLimitAreReplaced() throws Exception {
+        ChildJvm errands = errandsOnAll(1, "--slurm-option=--time=1");
+        String job = jobs("%i").getFirst();
+        ask(errands, "begin-batch");
+
+        Await.until(() -> runOnController("scontrol", "show", "job", job).contains("JobState=TIMEOUT"));
+        awaitStartsOfTheHeldCall(errands, 2);
+
+        assertTheBatchSucceeds(errands);
+        assertHas(errands.output(), "worker-1: the worker is back");
+        assertFalse(errands.output().contains("HYP-LAUNCH-008"), errands::output);
+    }
+}

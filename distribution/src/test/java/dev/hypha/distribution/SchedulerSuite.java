@@ -1,0 +1,95 @@
+package dev.hypha.distribution;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.ChildJvm;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// What `hypha run` also promises where a scheduler gives and takes the hosts.
+abstract class SchedulerSuite extends HostsSuite {
+    /// The options for workers so large that the scheduler has room for two.
+    abstract Object[] roomForTwo() throws InterruptedException;
+
+    /// A part of the scheduler's words for a worker that waits for room.
+    abstract String lackOfRoom();
+
+    /// Lets the scheduler take the host of the only worker away.
+    abstract void evict() throws Exception;
+
+    @Override
+    String worker(int number) {
+        return "worker-" + number;
+    }
+
+    @Test
+    @Tag("long")
+    void hostsWithRoomForTwoOfTenWorkersRunTheBatchAndNothingStaysPending() throws Exception {
+        ChildJvm errands = errands(10, roomForTwo());
+        ask(errands, "await 2");
+
+        assertThumbnailsEqualThoseOfAPlainLoop(errands);
+        Await.until(
+                errands::output, () -> errands.output().matches("(?s).*HYP-LAUNCH-009[^\n]*" + lackOfRoom() + ".*"));
+        assertEquals(times(2, "first edition"), ask(errands, "edition"));
+
+        assertFalse(finish(errands).contains("HYP-LAUNCH-002"), errands::output);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("long")
+    void hostsKeepNothingPendingAfterTheProgramIsKilled() throws Exception {
+        ChildJvm errands = errands(4, roomForTwo());
+        ask(errands, "await 2");
+        errands.await("HYP-LAUNCH-009");
+
+        errands.kill();
+
+        assertNothingIsLeft();
+    }
+
+    /// One call runs through all three evictions. Three lost workers would poison it.
+    @Test
+    @Tag("long")
+    @Timeout(900)
+    void hostsEvictAWorkerThreeTimesAndEachCallWithRetriesSucceeds() throws Exception {
+        ChildJvm errands = errandsOnAll(1);
+        ask(errands, "begin-batch");
+        awaitStartsOfTheHeldCall(errands, 1);
+
+        for (int evictions = 1; evictions <= 3; evictions++) {
+            evict();
+            awaitStartsOfTheHeldCall(errands, evictions + 1);
+        }
+
+        assertTheBatchSucceeds(errands);
+        assertEquals(3, linesWith(errands, "worker-1: the worker is back"), errands::output);
+    }
+
+    static void awaitStartsOfTheHeldCall(ChildJvm errands, int starts) {
+        Await.until(
+                () -> "start " + starts + " of the held call in:\n" + errands.output(),
+                () -> linesWith(errands, "[worker-1] a call is held") >= starts);
+    }
+
+    void assertTheBatchSucceeds(ChildJvm errands) throws Exception {
+        assertHas(ask(errands, "release"), "Success");
+        assertHas(ask(errands, "end-batch"), "have succeeded");
+        finish(errands);
+        assertNothingIsLeft();
+    }
+
+    /// Requires that a run ends before its program begins, with the scheduler's words and a remedy.
+    void assertRefused(ChildJvm run, String... words) throws InterruptedException {
+        Await.until(run::output, () -> !run.process().isAlive());
+        String output = run.endsWith(1);
+        assertHas(run.await("HYP-LAUNCH-008"), words);
+        assertFalse(output.contains("running on"), output);
+        assertNothingIsLeft();
+    }
+}
