@@ -158,6 +158,7 @@ A folder such as cli/ or libraries/stream runs all of that module. A scenario is
   killedHolder, heldLock, noQuorum, increments, stoppedSubscriber
                   further faults of processes
   pods            what Kubernetes does to the pods of deploy/kubernetes (needs kubectl, dnsmasq and openssl)
+  hosts           hypha run behind a jump host, on Kubernetes and on Slurm (needs root, sshd, a kubelet and Slurm)
   memoryLimit     floods a container of 512 MiB with large calls (needs Docker)
   coldStart, wipedVoter, fullDisk, logStaysBounded, sleepingFollower, followerWithout, watchBehind, diverged
                   faults of disks and replicas
