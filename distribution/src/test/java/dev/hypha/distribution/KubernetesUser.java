@@ -12,16 +12,6 @@ final class KubernetesUser {
     /// The default of `hypha run`.
     static final String IMAGE = "eclipse-temurin:25-jre";
 
-    private static final String OBJECTS = """
-            apiVersion: v1
-            kind: Namespace
-            metadata: {name: %1$s, labels: {pod-security.kubernetes.io/enforce: restricted}}
-            ---
-            apiVersion: v1
-            kind: ServiceAccount
-            metadata: {name: ann, namespace: %1$s}
-            """;
-
     final String namespace;
     private final KubernetesCluster cluster;
     private final Path folder;
@@ -38,11 +28,23 @@ final class KubernetesUser {
                         right("exec", "", "pods/exec", "create, get"),
                         right("events", "", "events", "list"))
                 .reduce("", String::concat);
-        admin("create", "--filename", write(OBJECTS.formatted(namespace) + rights));
+        admin("create", "--filename", write(namespaceWithAccount(namespace) + rights));
         String token = admin("create", "token", "ann").strip();
         kubeconfig = write(Files.readString(cluster.kubeconfig())
                 .replaceFirst("token: \"\\w+\"", "token: \"" + token + "\"")
                 .replace("user: admin}", "user: admin, namespace: " + namespace + "}"));
+    }
+
+    private static String namespaceWithAccount(String name) {
+        return """
+                apiVersion: v1
+                kind: Namespace
+                metadata: {name: %1$s, labels: {pod-security.kubernetes.io/enforce: restricted}}
+                ---
+                apiVersion: v1
+                kind: ServiceAccount
+                metadata: {name: ann, namespace: %1$s}
+                """.formatted(name);
     }
 
     private static String right(String name, String group, String resource, String verbs) {
