@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +22,9 @@ class RunOnSlurmTest extends SchedulerSuite {
     @BeforeEach
     void startSlurm() throws Exception {
         machines = closeAtEnd(Machines.withSlurm(folder, 3));
+        // The home has the nodes' cache. That of compiled programs stays the one of all tests.
+        Path cache = Files.createDirectories(machines.folder.resolve("home/.cache/hypha/run"));
+        Files.createSymbolicLink(cache.resolve("made"), Files.createDirectories(CACHE.resolve("hypha/run/made")));
     }
 
     @Override
