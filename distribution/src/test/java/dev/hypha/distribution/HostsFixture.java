@@ -110,6 +110,11 @@ abstract class HostsFixture extends RunFixture {
         return image;
     }
 
+    /// A collector keeps a part of the heap for itself.
+    static void assertHeapIsAQuarterOf(int megabytes, ChildJvm errands) throws IOException {
+        assertEquals(megabytes / 4.0, Double.parseDouble(ask(errands, "heap")), megabytes / 40.0);
+    }
+
     static long linesWith(ChildJvm run, String text) {
         return run.lines().stream().filter(line -> line.contains(text)).count();
     }

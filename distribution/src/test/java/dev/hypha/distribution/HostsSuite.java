@@ -163,8 +163,7 @@ abstract class HostsSuite extends HostsFixture {
                 "--label=" + worker(1) + ":disk=ssd");
 
         assertEquals(times(2, 1), ask(errands, "processors"));
-        int heap = Integer.parseInt(ask(errands, "heap"));
-        assertTrue(heap > 128 && heap < 512, "a heap of " + heap + " MB");
+        assertHeapIsAQuarterOf(512, errands);
         String both = List.of(worker(1), worker(2)).toString();
         assertEquals(both, ask(errands, "requiring licence"));
         assertEquals(both, ask(errands, "selecting team=maps"));

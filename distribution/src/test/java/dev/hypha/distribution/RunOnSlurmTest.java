@@ -113,6 +113,18 @@ class RunOnSlurmTest extends SchedulerSuite {
 
     @Test
     @Tag("long")
+    void hostsUseWhatSlurmGrantsByDefault() throws Exception {
+        ChildJvm errands = errandsOnAll(1);
+
+        assertEquals(List.of("1 1000M"), jobs("%C %m"));
+        assertEquals("[1]", ask(errands, "processors"));
+        assertHeapIsAQuarterOf(1000, errands);
+        finish(errands);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("long")
     void hostsAreStepsOfThePresentAllocation() throws Exception {
         List<String> allocation = List.of("salloc", "--job-name=mine", "--nodes=2", "--ntasks=2");
         ChildJvm errands = startWithin(allocation, 2, ERRANDS, THUMBNAILS);
