@@ -112,7 +112,7 @@ class RunOnKubernetesTest extends SchedulerSuite {
     void hostsAreRefusedWithoutTheRightToCreateJobs() throws Exception {
         user.revoke("jobs");
 
-        assertRefused(errands(2), "cannot create resource \"jobs\"", "right");
+        assertRefused(errands(2), "cannot create resource \"jobs\"", "ask for these");
     }
 
     @Test
@@ -120,7 +120,7 @@ class RunOnKubernetesTest extends SchedulerSuite {
     void hostsAreRefusedWithoutTheRightToExec() throws Exception {
         user.revoke("exec");
 
-        assertRefused(errands(2), "pods/exec", "right");
+        assertRefused(errands(2), "pods/exec", "ask for these");
     }
 
     @Test
