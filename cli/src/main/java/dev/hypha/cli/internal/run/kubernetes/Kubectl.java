@@ -39,12 +39,16 @@ public record Kubectl(Optional<String> context, Optional<String> namespace) {
         return command;
     }
 
-    /// Runs a command that makes short requests.
-    Tool.Result run(String input, String... words) throws InterruptedException {
+    /// A command that makes only short requests.
+    List<String> request(String... words) {
         List<String> command = command(words);
         // In a pod, this option would keep kubectl from finding the pod's own account.
         context.ifPresent(_ -> command.add("--request-timeout=10s"));
-        return Tool.run(command, input, ANSWER_MAX);
+        return command;
+    }
+
+    Tool.Result run(String input, String... words) throws InterruptedException {
+        return Tool.run(request(words), input, ANSWER_MAX);
     }
 
     /// Runs a command that prints JSON.
@@ -75,7 +79,8 @@ public record Kubectl(Optional<String> context, Optional<String> namespace) {
     /// Empty for what may pass by itself.
     static Optional<String> remedy(String said) {
         if (said.contains("quota")) {
-            return Optional.of("'kubectl describe quota' shows what is left; lower --cpus or --memory, or end other work");
+            return Optional.of(
+                    "'kubectl describe quota' shows what is left; lower --cpus or --memory, or end other work");
         } else if (said.matches(".*(namespaces \"[^\"]*\" not found|context.* (not found|does not exist)).*")) {
             return Optional.of("name one that exists with --namespace and --context");
         } else if (said.matches(".* cannot \\w+ resource .*")) {

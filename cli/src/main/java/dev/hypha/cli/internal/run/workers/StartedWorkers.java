@@ -81,13 +81,12 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     public void start(RunDescription run, List<RuntimeListener> listeners) throws InterruptedException {
         ClusterRuntime client = newClient(listeners);
         prepared.set(client);
-        while (!mayBegin()) {
-            Thread.sleep(CONNECTING_PAUSE);
-        }
-        hasBegun = true;
-        List<String> expected = running();
-        supervisors.forEach(Supervisor::heartbeat);
-        List<String> connected = awaitConnections(client, expected);
+        List<String> expected;
+        List<String> connected;
+        do { // a scheduler may take the first worker back at once
+            expected = awaitWorkers();
+            connected = awaitConnections(client, expected);
+        } while (isScheduled() && connected.isEmpty() && !running().containsAll(expected));
         if (!connected.containsAll(expected)) {
             client.connectionProblems().forEach(messages::say);
         }
@@ -99,6 +98,15 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
         messages.say("running on " + String.join(", ", connected)
                 + (connected.size() < all ? " (" + connected.size() + " of " + all + " workers)" : ""));
         reportTunnels(connected);
+        hasBegun = true;
+    }
+
+    /// Returns those that run when the program may begin.
+    private List<String> awaitWorkers() throws InterruptedException {
+        while (!mayBegin()) {
+            Thread.sleep(CONNECTING_PAUSE);
+        }
+        return running();
     }
 
     private boolean mayBegin() {
@@ -118,7 +126,8 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
                 .toList();
         if (!names.isEmpty()) {
             messages.say((port == 0 ? "" : "HYP-LAUNCH-004 ") + "calls travel through " + group.kind().carrier
-                    + ", because this machine " + (port == 0 ? "reaches no port" : "does not reach port " + port) + " of "
+                    + ", because this machine " + (port == 0 ? "reaches no port" : "does not reach port " + port)
+                    + " of "
                     + (names.size() == connected.size() ? "the workers" : String.join(", ", names)));
         }
     }
@@ -139,16 +148,20 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
 
     @Override
     public void ready(Host host, boolean isSuccessor) {
+        supervisors.forEach(Supervisor::heartbeat);
         if (hasBegun) {
             messages.say(host.name(), isSuccessor ? "the worker is back" : "the worker has joined");
-            supervisors.forEach(Supervisor::heartbeat);
         }
     }
 
     /// A worker that is just ending cannot be reached either.
     @Override
     public void cannotReach(Host host, String other) {
-        if (clients.stream().anyMatch(client -> connected(client).contains(other)) && !isDivided.getAndSet(true)) {
+        boolean isEnding = !running().contains(other)
+                || clients.stream()
+                        .flatMap(client -> client.nodes().stream())
+                        .anyMatch(node -> node.id().name().equals(other) && node.state() == NodeInfo.State.DRAINING);
+        if (!isEnding && !isDivided.getAndSet(true)) {
             messages.say("HYP-LAUNCH-010 " + host.name() + " cannot connect to " + other + ", so nested calls stay with"
                     + " the workers that they reach, and shared values come from this machine; to change that, open a"
                     + " TCP port between the hosts, and name it with --port");
@@ -203,7 +216,10 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     }
 
     private ClusterRuntime newClient(List<RuntimeListener> listeners) {
-        ClusterRuntimeBuilder builder = list.newMember(authority.issue(SpiffeId.Role.CLIENT, "program"), !areOnThisMachine(), isScheduled() ? QUEUE_MAX : WorkerList.OUTAGE_MAX)
+        ClusterRuntimeBuilder builder = list.newMember(
+                        authority.issue(SpiffeId.Role.CLIENT, "program"),
+                        !areOnThisMachine(),
+                        isScheduled() ? QUEUE_MAX : WorkerList.OUTAGE_MAX)
                 .replica()
                 .reconnectGrace(grace)
                 .connectInBackground();
