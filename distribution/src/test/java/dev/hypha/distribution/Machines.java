@@ -126,9 +126,12 @@ final class Machines implements AutoCloseable {
                 .toList();
     }
 
-    /// Ends all processes of the hosts at once, and waits until nothing is left.
+    /// Ends all processes of the machines at once, and waits until the hosts are gone.
     @Override
     public void close() throws IOException {
+        if (script.isAlive()) { // those of the user are not the script's
+            Network.of(networkFile("user")).processes().forEach(ProcessHandle::destroyForcibly);
+        }
         script.getOutputStream().close();
         assertEquals(0, script.onExit().join().exitValue(), "the exit code of the servers' script");
     }
