@@ -138,6 +138,20 @@ class RunOnSlurmTest extends SchedulerSuite {
         assertNothingIsLeft();
     }
 
+    @Test
+    @Tag("long")
+    void hostsOnOneNodeOfAnAllocationDivideItsMemoryAndTakeOnePortAfterTheOther() throws Exception {
+        List<String> allocation = List.of("salloc", "--nodes=1", "--ntasks=2", "--mem=2000M");
+        ChildJvm errands =
+                startWithin(allocation, 2, "--port=7101", "--slurm-option=--export=NONE", ERRANDS, THUMBNAILS);
+        ask(errands, "await 2");
+
+        assertHeapIsAQuarterOf(1000, errands);
+        assertEquals(times(2, worker(1)), ask(errands, "relay " + worker(1)));
+        assertHas(finish(errands), "port 7101 is taken, so this worker listens at 7102");
+        assertNothingIsLeft();
+    }
+
     /// The shortest limit is a minute, and Slurm looks twice a minute.
     @Test
     @Tag("long")

@@ -32,12 +32,6 @@ final class SlurmOptions implements HostOptions {
     @Override
     public HostGroup hosts(HostSetup setup) {
         List<String> names = scheduledWorkers(count, "--slurm-option needs");
-        for (String each : options) {
-            if (!each.startsWith("-")) {
-                throw new IllegalArgumentException("--slurm-option takes an option of srun with its value, as in"
-                        + " --slurm-option=--partition=gpu, was '" + each + "'");
-            }
-        }
         Srun srun = new Srun(HostOptions.newJobName(), setup.size(), options, System.getenv());
         SlurmQueue queue = new SlurmQueue(srun, names.size(), setup.messages());
         return new HostGroup(
@@ -45,6 +39,6 @@ final class SlurmOptions implements HostOptions {
                 setup.on(names.stream()
                         .map(name -> new SlurmMachine(name, srun, queue))
                         .toList()),
-                queue::close);
+                srun.exportsAll(), queue::close);
     }
 }

@@ -43,6 +43,7 @@ class RunCommandTest {
             --kubernetes 1 --pod-template p A.java | --pod-template p cannot be read
             --slurm-option=--time=5 A.java       | needs --slurm with the number
             --slurm 1 --slurm-option gpu A.java  | was 'gpu'
+            --slurm 1 --slurm-option=--output=w A.java | would take away the streams
             --slurm 1 --deploy-key k A.java      | has its own workers
             --cpus 0 A.java                      | --cpus must be at least 1, was 0
             --memory 8 A.java                    | --memory must be a positive size with a unit

@@ -7,35 +7,52 @@ import dev.hypha.spi.MemorySizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// Finds the processors and the memory that Slurm has granted to a shell.
+/// Finds the processors and the memory that Slurm has granted to a shell. What the user has asked for holds, although
+/// Slurm may round it up.
 final class SlurmGrant {
     /// Zero means the whole node.
     private static final Pattern MEMORY = Pattern.compile("\\bMinMemory(CPU|Node)=([1-9][\\d.]*[KMGT])\\b");
 
+    private record Memory(long bytes, boolean isPerCpu) {}
+
     private SlurmGrant() {}
 
-    /// @param asked holds where it is set, although Slurm may round it up
-    static WorkerSize of(RemoteShell shell, WorkerSize asked) throws InterruptedException {
+    static WorkerSize of(RemoteShell shell, Srun srun) throws InterruptedException {
         Optional<Long> ofTask = shell.number("SLURM_CPUS_PER_TASK");
-        Optional<Long> cpus = ofTask.isPresent() ? ofTask : shell.number("SLURM_CPUS_ON_NODE");
-        return new WorkerSize(
-                asked.cpus().or(() -> cpus.map(Math::toIntExact)),
-                asked.memory().isPresent() ? asked.memory() : memory(shell, cpus.orElse(1L)));
+        Optional<Long> granted = ofTask.isPresent() ? ofTask : shell.number("SLURM_CPUS_ON_NODE");
+        Optional<Integer> cpus = srun.size().cpus().or(() -> granted.map(Math::toIntExact));
+        if (srun.size().memory().isPresent()) {
+            return new WorkerSize(cpus, srun.size().memory());
+        }
+        long own = cpus.orElse(1);
+        long sharing = srun.sharesMemory() ? Math.max(own, mostCpus(shell.call("variable", "SLURM_JOB_CPUS_PER_NODE"))) : own;
+        return new WorkerSize(cpus, memory(shell).map(it -> it.isPerCpu ? it.bytes * own : it.bytes / sharing * own));
+    }
+
+    /// The most processors that a job has on one node, from a list such as `8(x2),4`.
+    static long mostCpus(String list) {
+        return Stream.of(list.replaceAll("\\(.*?\\)", "").split(","))
+                .filter(each -> each.matches("\\d{1,9}"))
+                .mapToLong(Long::parseLong)
+                .max()
+                .orElse(0);
     }
 
     /// The variables have only what was asked for. A cluster's default is in the job's record.
-    private static Optional<Long> memory(RemoteShell shell, long cpus) throws InterruptedException {
-        Optional<Long> perCpu = shell.number("SLURM_MEM_PER_CPU");
-        Optional<Long> mebibytes = shell.number("SLURM_MEM_PER_NODE").or(() -> perCpu.map(it -> it * cpus));
-        if (mebibytes.isPresent()) {
-            return mebibytes.map(it -> it << 20);
+    private static Optional<Memory> memory(RemoteShell shell) throws InterruptedException {
+        Optional<Memory> perCpu = shell.number("SLURM_MEM_PER_CPU").map(it -> new Memory(it << 20, true));
+        Optional<Memory> known = shell.number("SLURM_MEM_PER_NODE")
+                .map(it -> new Memory(it << 20, false))
+                .or(() -> perCpu);
+        if (known.isPresent()) {
+            return known;
         }
         List<String> command = List.of("scontrol", "show", "job", shell.call("variable", "SLURM_JOB_ID"));
         return MEMORY.matcher(Tool.run(command, "", RemoteShell.LOGIN_MAX).output())
                 .results()
-                .map(found ->
-                        MemorySizes.parse(found.group(2)) * (found.group(1).equals("CPU") ? cpus : 1))
+                .map(found -> new Memory(MemorySizes.parse(found.group(2)), found.group(1).equals("CPU")))
                 .findFirst();
     }
 }

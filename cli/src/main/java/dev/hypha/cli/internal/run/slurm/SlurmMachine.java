@@ -52,7 +52,7 @@ public record SlurmMachine(String name, Srun srun, SlurmQueue queue) implements 
     @Override
     public Site describe(RemoteShell shell) throws IOException, InterruptedException {
         String address = addressOf(shell.call("variable", "SLURMD_NODENAME"));
-        WorkerSize size = SlurmGrant.of(shell, srun.size());
+        WorkerSize size = SlurmGrant.of(shell, srun);
         boolean sharesFolder =
                 shell.call("folder").equals(Path.of("").toRealPath().toString());
         return new Site("0.0.0.0", address, address, size, Site.drainWithin(queue.killWait()), sharesFolder);

@@ -16,6 +16,9 @@ import java.util.function.Function;
 ///
 /// @param routes by that endpoint; empty for one that is not in the list of workers
 record RoutedTransport(Transport sockets, Function<Endpoint, Optional<Route>> routes) implements Transport {
+    private static final int PORTS_TRIED = 256;
+    private static final int PORT_MAX = 65_535;
+
     @Override
     public Connection connect(Endpoint endpoint, Hello self, ValueCodec values, FrameHandler.Factory handlers)
             throws InterruptedException {
@@ -26,9 +29,24 @@ record RoutedTransport(Transport sockets, Function<Endpoint, Optional<Route>> ro
         return route.connect(chosen -> sockets.connect(chosen, self, values, handlers));
     }
 
+    /// Takes the next port if that of `--port` is taken, because a scheduler may put several workers on one machine.
     @Override
     public Listener listen(Endpoint endpoint, Hello self, ValueCodec values, FrameHandler.Factory handlers) {
-        return sockets.listen(endpoint, self, values, handlers);
+        Endpoint.Tcp first = (Endpoint.Tcp) endpoint;
+        int last = first.port() == 0 ? 0 : Math.min(PORT_MAX, first.port() + PORTS_TRIED - 1);
+        for (int port = first.port(); ; port++) {
+            try {
+                Listener listener = sockets.listen(new Endpoint.Tcp(first.host(), port), self, values, handlers);
+                if (port != first.port()) {
+                    System.err.println("port " + first.port() + " is taken, so this worker listens at " + port);
+                }
+                return listener;
+            } catch (TransportException e) {
+                if (e.code() != TransportException.Code.CANNOT_BIND || port == last) {
+                    throw e;
+                }
+            }
+        }
     }
 
     @Override

@@ -4,8 +4,9 @@ import java.util.List;
 
 /// The hosts of one run.
 ///
+/// @param inheritsVariables whether workers have all variables of the program
 /// @param release gives back what a scheduler still holds, after the workers have ended
-public record HostGroup(Kind kind, List<Host> hosts, Runnable release) {
+public record HostGroup(Kind kind, List<Host> hosts, boolean inheritsVariables, Runnable release) {
     /// Where they come from.
     public enum Kind {
         THIS_MACHINE("pipes"),
@@ -23,14 +24,9 @@ public record HostGroup(Kind kind, List<Host> hosts, Runnable release) {
         boolean isScheduled() {
             return this == KUBERNETES || this == SLURM;
         }
-
-        /// Whether workers have all variables of the program.
-        boolean inheritsVariables() {
-            return this == THIS_MACHINE || this == SLURM;
-        }
     }
 
     public HostGroup(Kind kind, List<Host> hosts) {
-        this(kind, hosts, () -> {});
+        this(kind, hosts, kind == Kind.THIS_MACHINE, () -> {});
     }
 }

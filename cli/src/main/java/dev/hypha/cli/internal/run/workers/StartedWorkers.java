@@ -15,6 +15,8 @@ import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.RuntimeListener;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -45,6 +47,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
 
     private final AtomicBoolean isDivided = new AtomicBoolean();
 
+    private final Set<String> announced = ConcurrentHashMap.newKeySet();
     private volatile boolean hasBegun;
 
     /// That of `--port`, or 0.
@@ -98,7 +101,15 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
         messages.say("running on " + String.join(", ", connected)
                 + (connected.size() < all ? " (" + connected.size() + " of " + all + " workers)" : ""));
         reportTunnels(connected);
+        announced.addAll(connected);
         hasBegun = true;
+        running().forEach(this::announce);
+    }
+
+    private void announce(String worker) {
+        if (announced.add(worker)) {
+            messages.say(worker, "the worker has joined");
+        }
     }
 
     /// Returns those that run when the program may begin.
@@ -138,7 +149,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
 
     @Override
     public boolean inheritVariables() {
-        return group.kind().inheritsVariables();
+        return group.inheritsVariables();
     }
 
     @Override
@@ -149,8 +160,10 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     @Override
     public void ready(Host host, boolean isSuccessor) {
         supervisors.forEach(Supervisor::heartbeat);
-        if (hasBegun) {
-            messages.say(host.name(), isSuccessor ? "the worker is back" : "the worker has joined");
+        if (hasBegun && isSuccessor) {
+            messages.say(host.name(), "the worker is back");
+        } else if (hasBegun) {
+            announce(host.name());
         }
     }
 

@@ -5,6 +5,10 @@
     # kubectl ends the input when nothing holds the original standard error any more.
     exec 4>&2 2>&1 3<&0
 
+    # srun --export=NONE sets neither.
+    [ -n "${HOME:-}" ] || eval "HOME=~$(id -un | tr -cd 'A-Za-z0-9._@-')"
+    export HOME PATH
+
     answer() { printf 'hypha-run: %s\n' "$*"; }
     fail() { printf '%s\n' "$*"; exit 73; }
     cannot_write() { fail "make room in $cache, or set XDG_CACHE_HOME on the host to a folder that can be written"; }
