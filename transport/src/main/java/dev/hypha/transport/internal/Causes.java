@@ -1,6 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.transport.CloseReason;
+import java.net.NoRouteToHostException;
 import java.nio.channels.ClosedChannelException;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,10 @@ final class Causes {
     static String describe(Throwable cause) {
         @Nullable String message = cause.getMessage();
         if (message != null) {
-            return message;
+            // Netty appends the address to the message of this exception, which has none with epoll.
+            return cause instanceof NoRouteToHostException
+                    ? message.replaceFirst("^null", "No route to host")
+                    : message;
         }
         return cause instanceof ClosedChannelException ? "the socket was closed" : cause.toString();
     }
