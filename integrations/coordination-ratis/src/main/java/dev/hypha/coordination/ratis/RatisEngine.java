@@ -3,6 +3,7 @@ package dev.hypha.coordination.ratis;
 import dev.hypha.coordination.spi.ConsensusEngine;
 import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.Group;
+import dev.hypha.coordination.spi.GroupState;
 import dev.hypha.coordination.spi.Replica;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Endpoint;
@@ -163,7 +164,7 @@ final class RatisEngine implements ConsensusEngine {
                         context.security().checkConnect(host);
                         MemberAddresses.put(member, new InetSocketAddress(host, endpoint.port()));
                         unusable.remove(member);
-                        reconnectForElection(member);
+                        connectForElection(member);
                     } catch (UnknownHostException | RuntimeException e) {
                         if (unusable.add(member)) {
                             LOG.warn("member {} cannot be reached at '{}': {}", member, address, e.toString());
@@ -173,14 +174,18 @@ final class RatisEngine implements ConsensusEngine {
     }
 
     /// A member is located each time that its node answers, so this costs nothing while it is down.
-    private void reconnectForElection(String member) {
+    private void connectForElection(String member) {
         try {
-            if (!member.equals(context.member())
-                    && groups.values().stream()
-                            .map(RatisGroup::state)
-                            .anyMatch(state -> state.leadership().leader().isEmpty()
-                                    && state.members().contains(member))) {
+            List<GroupState> shared = groups.values().stream()
+                    .map(RatisGroup::state)
+                    .filter(state ->
+                            !member.equals(context.member()) && state.members().contains(member))
+                    .toList();
+            if (shared.stream().anyMatch(state -> state.leadership().leader().isEmpty())) {
                 ConnectBackoff.reset(server, member);
+            }
+            if (!shared.isEmpty()) {
+                StandbyConnections.open(server, member);
             }
         } catch (IOException | RuntimeException e) { // a group is starting or closing
             LOG.debug("member {} is not connected at once", member, e);
