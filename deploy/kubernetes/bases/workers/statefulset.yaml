@@ -6,7 +6,7 @@ spec:
   serviceName: hypha
   # With OrderedReady, the first node would wait for a quorum, and the second for the first.
   podManagementPolicy: Parallel
-  # Gives a new pod's Raft replica time to catch up before the next pod is replaced.
+  # Gives clients and jobs time to find a new pod before an update replaces the next one.
   minReadySeconds: 10
   selector:
     matchLabels: {app.kubernetes.io/name: hypha, app.kubernetes.io/component: worker}
@@ -65,8 +65,9 @@ spec:
             httpGet: {path: /health, port: metrics}
             timeoutSeconds: 5
             failureThreshold: 6
+          # Evictions go on as soon as a pod is ready, so its replica of Raft must have caught up by then.
           readinessProbe:
-            httpGet: {path: /ready, port: metrics}
+            httpGet: {path: "/ready?coordination", port: metrics}
             periodSeconds: 3
             timeoutSeconds: 3
           resources:

@@ -101,7 +101,7 @@ class ManifestsTest {
     @Test
     void probesAskTheMetricsPortAndOnlyReadinessAsksAboutTheCluster() {
         for (Workload group : overlay.workers()) {
-            Map.of("startupProbe", "/health", "livenessProbe", "/health", "readinessProbe", "/ready")
+            Map.of("startupProbe", "/health", "livenessProbe", "/health", "readinessProbe", "/ready?coordination")
                     .forEach((probe, path) -> {
                         Yaml request = group.container().at(probe + ".httpGet");
                         assertEquals(path, request.text("path"));

@@ -257,6 +257,13 @@ class CoordinationCommandTest {
     }
 
     @Test
+    void everyMemberEndsItsStart() throws Exception {
+        for (var node : nodes.values()) {
+            await(() -> node.services().metrics().read("hypha.coordination.starting"), Map.of("", 0L)::equals);
+        }
+    }
+
+    @Test
     void masterIsElectedReadsOlderRecordsAndIsSucceeded() throws Exception {
         hypha(0, "job master --store file --option path=@jobs");
         assertTrue(hypha(0, "job ls").contains("before"));

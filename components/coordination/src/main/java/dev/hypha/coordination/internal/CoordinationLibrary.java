@@ -53,6 +53,10 @@ public final class CoordinationLibrary implements Library {
                         "hypha.coordination.withdrawals",
                         "{replica}",
                         "Replicas of this node that withdrew because they differed or had no files."),
+                gauge(
+                        "hypha.coordination.starting",
+                        "{node}",
+                        "1 from the start of a member of Raft until its replicas have caught up, then 0."),
                 gauge("hypha.coordination.locks.held", "{lock}", "Locks that this node holds."),
                 counter("hypha.coordination.locks.lost", "{lock}", "Locks that expired while this node held them."),
                 counter(

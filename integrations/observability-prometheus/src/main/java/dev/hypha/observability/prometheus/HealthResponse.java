@@ -28,6 +28,16 @@ record HealthResponse(boolean well, String body) {
         return of(nodes, ready);
     }
 
+    /// Whether another process may be stopped next: this one is ready, and its replicas of Raft have caught up since
+    /// its
+    /// start. Until then they do not help to make a majority.
+    static HealthResponse readyWithCoordination(Collection<NodeReadings> nodes) {
+        boolean starting = nodes.stream()
+                .anyMatch(each ->
+                        each.services().read("hypha.coordination.starting").containsValue(1L));
+        return of(nodes, ready(nodes).well() && !starting);
+    }
+
     private static HealthResponse of(Collection<NodeReadings> nodes, boolean well) {
         // the names of nodes need no escapes
         String list = nodes.stream()

@@ -74,7 +74,7 @@ final class MetricsServer implements AutoCloseable {
             switch (exchange.getRequestURI().getPath()) {
                 case "/metrics" -> sendMetrics(exchange);
                 case "/health" -> send(exchange, HealthResponse.alive(nodes.get()));
-                case "/ready" -> send(exchange, HealthResponse.ready(nodes.get()));
+                case "/ready" -> send(exchange, readiness(exchange.getRequestURI()));
                 default ->
                     send(
                             exchange,
@@ -85,6 +85,13 @@ final class MetricsServer implements AutoCloseable {
         } catch (IOException e) {
             LOG.debug("the client of a scrape is gone", e);
         }
+    }
+
+    /// It is a query and not a path, so that the same probe works for older releases, which ignore it.
+    private HealthResponse readiness(URI request) {
+        return "coordination".equals(request.getQuery())
+                ? HealthResponse.readyWithCoordination(nodes.get())
+                : HealthResponse.ready(nodes.get());
     }
 
     private void sendMetrics(HttpExchange exchange) throws IOException {

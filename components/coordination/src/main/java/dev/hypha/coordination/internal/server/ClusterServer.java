@@ -18,6 +18,7 @@ import dev.hypha.spi.internal.NodeLog;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,7 @@ public final class ClusterServer implements Server {
     private final GroupRebalancer rebalancer;
     private final OperatorOrders operatorOrders;
     private final Founding founding;
+    private final CatchingUp catchingUp = new CatchingUp();
     private final AtomicLong peerChanges = new AtomicLong();
     private final Set<Thread> repeating = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(
@@ -117,6 +119,7 @@ public final class ClusterServer implements Server {
     @Override
     public void start(Coordination coordination) {
         GroupMetrics.register(metrics, replicas.open(), replicas::withdrawals, reports);
+        metrics.provide("hypha.coordination.starting", () -> catchingUp.isDone() ? 0 : 1);
         threads.execute(() -> repeat(this::follow));
         threads.execute(() -> repeat(() -> rebalancer.round(coordination)));
     }
@@ -160,6 +163,9 @@ public final class ClusterServer implements Server {
         if (replicas.bootstrap().isEmpty()) {
             found(complete);
         }
+        if (!catchingUp.isDone()) {
+            replicas.bootstrap().ifPresent(this::checkCaughtUp);
+        }
         waiting = replicas.bootstrap().map(this::checkForOtherClusters).orElseGet(founding::waiting);
         String trouble = waiting.isEmpty() ? leaderless() : waiting;
         long now = System.nanoTime();
@@ -178,6 +184,18 @@ public final class ClusterServer implements Server {
         }
         boolean isAlone = complete && reports.all().size() == 1; // a new connection ends the pause
         return replicas.bootstrap().isEmpty() || (!trouble.isEmpty() && !isAlone && now - troubleAt < SILENT_NANOS);
+    }
+
+    private void checkCaughtUp(BootstrapConfig bootstrap) {
+        Map<String, Map<Integer, GroupState>> reported = new HashMap<>();
+        reports.live(bootstrap).forEach((member, report) -> reported.put(member, statesOf(report.replicas())));
+        catchingUp.on(statesOf(replicas.reports()), reported);
+    }
+
+    private static Map<Integer, GroupState> statesOf(Map<Integer, Reply.ReplicaReport> replicas) {
+        Map<Integer, GroupState> states = new HashMap<>();
+        replicas.forEach((group, report) -> states.put(group, report.state()));
+        return states;
     }
 
     private void found(boolean complete) {
