@@ -157,7 +157,7 @@ A folder such as cli/ or libraries/stream runs all of that module. A scenario is
   pausedHolder    100 holders are paused beyond their TTL
   killedHolder, heldLock, noQuorum, increments, stoppedSubscriber
                   further faults of processes
-  pods            what Kubernetes does to the pods of deploy/kubernetes (needs kubectl, dnsmasq and openssl)
+  pods            the image and deploy/kubernetes on a real kubelet, under load (needs root and dockerd)
   memoryLimit     floods a container of 512 MiB with large calls (needs Docker)
   coldStart, wipedVoter, fullDisk, logStaysBounded, sleepingFollower, followerWithout, watchBehind, diverged
                   faults of disks and replicas

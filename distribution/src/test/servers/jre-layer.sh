@@ -22,10 +22,12 @@ mapfile -t tools < <(dpkg --listfiles bash coreutils dash diffutils findutils gr
     grep -E '^(/usr)?/bin/.')
 cp --dereference "${tools[@]}" "$root/usr/bin"
 ln -s mawk "$root/usr/bin/awk"
+cp /usr/sbin/useradd "$root/usr/sbin"
+cp /etc/login.defs "$root/etc"
 
 # Native libraries in jars, such as that of RocksDB, also need these.
 mapfile -t native < <(/sbin/ldconfig --print-cache | awk '$1 ~ /^lib(stdc\+\+|gcc_s|dl|rt|pthread|z)\.so\./ { print $NF }')
-{ ldd "${tools[@]}" "${native[@]}" "$1"/lib/{server/libjvm,libjli,libnet}.so 2>/dev/null || true; } |
+{ ldd "${tools[@]}" /usr/sbin/useradd "${native[@]}" "$1"/lib/{server/libjvm,libjli,libnet}.so 2>/dev/null || true; } |
     grep -oE '\s/(usr/)?lib(64)?/\S+ ' | grep -vF "$(realpath "$1")" | xargs printf '%s\n' "${native[@]}" | sort -u |
     while read -r library; do install -D "$library" "$root$library"; done
 cp -r --parents /usr/lib/locale/C.utf8 "$root"

@@ -11,7 +11,8 @@
 #   /proc/PID/root/run/netns/user   the network of a user's machine, from which only the API server answers
 #   /proc/PID/root                  the node's files
 #
-# The names of headless services resolve, and ten volumes can be claimed. There is no kube-proxy and no registry.
+# The names of headless services resolve. There is no kube-proxy and no registry. If WITH_DOCKER is set, a Docker engine
+# listens at /run/docker.sock among the node's files.
 set -euo pipefail
 PATH="$PATH:/usr/sbin:/sbin"
 
@@ -108,7 +109,7 @@ run_cluster() {
     start_controllers
     start_kubelet
     start_dns
-    offer_volumes
+    [[ -z "${WITH_DOCKER:-}" ]] || start_docker
     await api /api/v1/namespaces/default/serviceaccounts/default --fail
     await api /api/v1/namespaces/default/configmaps/kube-root-ca.crt --fail
     await node_is_ready
@@ -320,20 +321,11 @@ list_names() {
             {{- end}}{{end}}{{end}}'
 }
 
-# They belong to root, as new disks do. Unlike a hostPath, a local volume gets the fsGroup of its pod.
-offer_volumes() {
-    local number
-    for number in {1..10}; do
-        mkdir -p "$STATE/volumes/volume-$number"
-        api /api/v1/persistentvolumes --fail --output /dev/null --header 'Content-Type: application/yaml' --data-binary @- <<END
-metadata: {name: volume-$number}
-spec:
-  capacity: {storage: 50Gi}
-  accessModes: [ReadWriteOnce, ReadWriteMany]
-  local: {path: $STATE/volumes/volume-$number}
-  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}
-END
-    done
+# It only builds images. It has its own namespace in containerd, so the kubelet does not see them.
+start_docker() {
+    [[ ! -d /etc/docker ]] || mount -t tmpfs none /etc/docker # it would read the machine's settings, and write a key
+    start dockerd --containerd /run/containerd/containerd.sock --bridge none --iptables=false --group root
+    await curl --silent --fail --unix-socket /run/docker.sock http://docker/_ping
 }
 
 case "${1:?Usage: kubernetes.sh FOLDER}" in

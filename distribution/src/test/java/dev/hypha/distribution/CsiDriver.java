@@ -61,10 +61,16 @@ final class CsiDriver {
                 "-addext",
                 "extendedKeyUsage=" + usages,
                 "-addext",
-                "subjectAltName=URI:" + attributes.get(KEY + "uri-sans"));
+                "subjectAltName=" + alternativeNames(attributes));
         return Map.of(
                 attributes.get(KEY + "certificate-file"), certificate,
                 attributes.get(KEY + "privatekey-file"), Files.readString(key),
                 attributes.get(KEY + "ca-file"), Files.readString(root));
+    }
+
+    private static String alternativeNames(Map<String, String> attributes) {
+        return attributes.containsKey(KEY + "uri-sans")
+                ? "URI:" + attributes.get(KEY + "uri-sans")
+                : "DNS:" + attributes.get(KEY + "dns-names").replace(",", ",DNS:");
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -37,6 +38,18 @@ final class KubernetesCluster implements AutoCloseable {
     private static final String JRE_CONFIG = """
             {"Cmd": ["/bin/bash"], "Env": ["JAVA_HOME=/opt/java/openjdk", "LANG=C.UTF-8",
              "PATH=/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"]}""";
+    private static final String VOLUME = """
+            ---
+            apiVersion: v1
+            kind: PersistentVolume
+            metadata: {name: %1$s}
+            spec:
+              capacity: {storage: 50Gi}
+              accessModes: [ReadWriteOnce, ReadWriteMany]
+              local: {path: /var/lib/volumes/%1$s}
+              nodeAffinity:
+                required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}
+            """;
 
     private final Path folder;
     private final Process script;
@@ -47,11 +60,22 @@ final class KubernetesCluster implements AutoCloseable {
     ///
     /// @param parent gets the folder `kubernetes` with the servers' logs, until the cluster ends
     KubernetesCluster(Path parent) throws IOException, InterruptedException {
+        this(parent, Map.of());
+    }
+
+    /// Starts it with a Docker engine for building images, which [#dockerHost] reaches.
+    static KubernetesCluster withDocker(Path parent) throws IOException, InterruptedException {
+        Programs.need(Installed.program("dockerd").isPresent(), "dockerd");
+        return new KubernetesCluster(parent, Map.of("WITH_DOCKER", "true"));
+    }
+
+    private KubernetesCluster(Path parent, Map<String, String> options) throws IOException, InterruptedException {
         needPrograms();
         folder = Files.createDirectories(parent).toAbsolutePath().resolve("kubernetes");
         // It must outlive this JVM to clean up. So it is no ChildJvm, and has its own process group.
-        script = Programs.builder(List.of("setsid", SCRIPTS.resolve("kubernetes.sh"), folder))
-                .start();
+        ProcessBuilder command = Programs.builder(List.of("setsid", SCRIPTS.resolve("kubernetes.sh"), folder));
+        command.environment().putAll(options);
+        script = command.start();
         inside = Path.of("/proc", awaitReady());
     }
 
@@ -103,6 +127,11 @@ final class KubernetesCluster implements AutoCloseable {
                 "no_proxy=*");
     }
 
+    /// The value of `DOCKER_HOST` for the engine of [#withDocker].
+    String dockerHost() {
+        return "unix://" + nodeFile("/run/docker.sock");
+    }
+
     /// Where this JVM finds a file of the node.
     Path nodeFile(String absolutePath) {
         return Path.of(inside + "/root" + absolutePath);
@@ -132,6 +161,24 @@ final class KubernetesCluster implements AutoCloseable {
     private void drop(String chain, boolean all) throws InterruptedException {
         runOnNode(
                 "/usr/sbin/nft", (all ? "add rule ip cluster %s drop" : "flush chain ip cluster %s").formatted(chain));
+    }
+
+    /// Adds volumes for claims without a storage class. Each serves once. They belong to root, as new disks do, and
+    /// unlike a `hostPath` they get the `fsGroup` of their pod.
+    void offerVolumes(int count) throws IOException, InterruptedException {
+        Path volumes = Files.createDirectories(nodeFile("/var/lib/volumes"));
+        StringBuilder manifests = new StringBuilder();
+        for (int i = 0; i < count; i++) {
+            manifests.append(VOLUME.formatted(
+                    Files.createTempDirectory(volumes, "volume-").getFileName()));
+        }
+        kubectl("create", "--filename", Files.writeString(folder.resolve("volumes.yaml"), manifests));
+    }
+
+    /// Where this JVM finds the files of a bound claim.
+    Path filesOf(String namespace, String claim) throws InterruptedException {
+        return nodeFile("/var/lib/volumes/"
+                + kubectl("get", "--namespace", namespace, "pvc", claim, "--output=jsonpath={.spec.volumeName}"));
     }
 
     /// Makes an image of a folder.

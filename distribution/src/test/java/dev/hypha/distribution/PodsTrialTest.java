@@ -1,25 +1,22 @@
 package dev.hypha.distribution;
 
-import static dev.hypha.testkit.coordination.Eventually.await;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hypha.Call;
-import dev.hypha.JoinHandle;
-import dev.hypha.Outcome.Success;
-import dev.hypha.Placement;
-import dev.hypha.cluster.ClusterRuntime;
-import dev.hypha.coordination.Coordination;
-import dev.hypha.testkit.internal.Trial;
-import dev.hypha.testkit.soak.Books;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,179 +25,311 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What Kubernetes does to pods, done to processes of the rendered StatefulSets. The build runs the first scenario;
-/// `./hypha trial pods` runs all.
+/// The image and the manifests of `deploy` on a real kubelet, with the commands of `docs/deployment.md`. The scenarios
+/// share the cluster and its images. A failed one leaves its folder, with the logs of the pods.
 @EnabledOnOs(OS.LINUX)
-@Timeout(600)
+@Timeout(1200)
 @Tag("trial")
+@Tag("long")
 @Tag("process")
-@Tag("timed")
 class PodsTrialTest {
     private static final List<String> CORE = List.of("hypha-0", "hypha-1", "hypha-2");
+    private static final List<String> BURST =
+            IntStream.range(0, 5).mapToObj(n -> "hypha-burst-" + n).toList();
+    private static final String LAPTOP = "../cluster/overlays/laptop/kustomization.yaml";
+
+    private static KubernetesCluster cluster;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
-    @Test
-    @Tag("long")
-    void podsFormAClusterAndDrainUnderLoad() throws Exception {
-        try (Pods pods = new Pods("hypha-ca", folder, List.of())) {
-            long begun = System.nanoTime();
-            try (ClusterRuntime client = form(pods, CORE)) {
-                Trial.limit("seconds until the cluster has formed", Trial.secondsSince(begun), 30);
-                try (var _ = new Books(client, folder)) {
-                    Pod pod = pods.get("hypha-1");
-                    JoinHandle<Integer> running = hold(client, pod);
-                    pod.process().destroy();
-                    pod.awaitProbe("readiness", 503);
-                    assertEquals(200, pod.probe("liveness"));
-                    Files.createFile(folder.resolve("end"));
-                    assertEquals(1, running.join());
-                    pod.awaitCleanExit();
-                }
-            }
+    private Operator operator;
+
+    @BeforeAll
+    @Timeout(1200)
+    static void startKubernetes(@TempDir Path shared) throws Exception {
+        cluster = KubernetesCluster.withDocker(shared);
+        Operator.buildImages(cluster, shared);
+    }
+
+    @BeforeEach
+    void openShell() throws Exception {
+        cluster.offerVolumes(4);
+        operator = new Operator(cluster, folder);
+    }
+
+    @AfterEach
+    void deleteEverything() throws Exception {
+        operator.close();
+        Programs.attempt("cp", "-R", cluster.nodeFile("/var/log/pods"), folder.resolve("logs"));
+        Files.writeString(folder.resolve("events"), cluster.kubectl("get", "events", "--namespace=hypha"));
+        cluster.kubectl("delete", "namespace", "hypha", "--ignore-not-found", "--wait=false");
+        cluster.kubectl("delete", "pods", "--namespace=hypha", "--all", "--now"); // a failed scenario leaves busy ones
+        cluster.kubectl("wait", "--for=delete", "--timeout=5m", "namespace/hypha");
+    }
+
+    @AfterAll
+    static void stopKubernetes() throws Exception {
+        if (cluster != null) {
+            cluster.close();
         }
+    }
+
+    @Test
+    void podsRunAsTheManualSays() throws Exception {
+        DeploymentPage first = DeploymentPage.section("Kubernetes");
+        assertHas(operator.sh(first.commands()), "hypha-0", "hypha-1", "hypha-2", "pagerank: done");
+
+        assertHas(operator.sh(DeploymentPage.section("Your own overlay").commands()), "com.example.Spelling.distance");
+        try (ChildJvm forward = ChildJvm.start(operator.command(first.inline("kubectl -n hypha port-forward")))) {
+            forward.await("Forwarding from");
+            String[] address = operator.sh(first.inline("echo ")).split("#token=", -1);
+            assertHas(operator.sh("""
+                    curl -sS --cacert ../keys/hypha-ca/ca.pem -H 'Authorization: Bearer %s' '%sapi/v1/tasks?waitSeconds=8' \\
+                        -d '{"function": "com.example.Spelling.distance", "arguments": {"from": "kitten", "to": "sitting"}}'
+                    """.formatted(address[1], address[0])).replace(" ", ""), "\"result\":3");
+        }
+
+        operator.sh(DeploymentPage.section("Autoscaling").commands());
+        assertHas(operator.sh("operate node ls"), "hypha-burst-0", "hypha-burst-1", "group=burst");
+
+        operator.sh(DeploymentPage.section("When a pod is replaced").inline("kubectl delete namespace"));
+        assertEquals("", cluster.kubectl("get", "pods,pvc,secrets", "--all-namespaces", "--output=name"));
     }
 
     @Test
     @OnlyInTrial
-    void podsWithoutAQuorumAreAliveButNeverReady() throws Exception {
-        try (Pods pods = new Pods("hypha-ca", folder, List.of())) {
-            pods.start(List.of("hypha-0"));
-            Pod first = pods.get("hypha-0");
-            await(() -> {
-                assertNotEquals(200, first.probe("readiness"), first.log());
-                return first.log().contains("a quorum needs") && first.log().contains("listens at");
-            });
-            assertEquals(503, first.probe("readiness"));
-            assertEquals(200, first.probe("liveness"));
-            pods.start(List.of("hypha-1"));
-            pods.awaitReady();
+    void podsAreDeletedRenewedAndRestartedUnderLoad() throws Exception {
+        String apples;
+        try (PodsUnderLoad load = startLoad()) {
+            deleteBusyPodAndEvictTheNext(load);
+            renewCertificates(load);
+            operator.sh("kubectl -n hypha rollout restart statefulset/hypha");
+            operator.awaitRollout();
+            load.awaitRunningOn(CORE);
+            for (String pod : CORE) {
+                Await.value(() -> raftConnectionsOf(pod), others -> others == 2);
+            }
+            apples = load.finish(CORE);
         }
+        operator.sh("kubectl -n hypha delete pods --selector app.kubernetes.io/component=worker");
+        operator.awaitRollout();
+        assertHas(operator.sh("operate register get shop/apples"), apples);
+        Await.value(() -> operator.sh("operate job status views"), status -> status.contains("running"));
+    }
+
+    /// The pod finishes its call. Meanwhile it is alive but not ready, and the next may be evicted only once
+    /// it is back.
+    private void deleteBusyPodAndEvictTheNext(PodsUnderLoad load) throws Exception {
+        load.application.ask("pin hypha-1");
+        operator.sh("kubectl -n hypha delete pod hypha-1 --wait=false");
+        Await.value(() -> operator.probe("hypha-1", "/ready"), "503"::equals);
+        assertEquals("200", operator.probe("hypha-1", "/health"));
+        operator.sh("kubectl -n hypha wait --for=jsonpath={.status.disruptionsAllowed}=0 pdb/hypha");
+        assertHas(evict("hypha-2"), "disruption budget");
+        assertHas(load.application.ask("release"), "1 succeeded");
+
+        // As `kubectl drain` does. Unlike an update, it does not wait for minReadySeconds.
+        String evicted = uidOf("hypha-2");
+        Await.value(() -> evict("hypha-2"), answer -> answer.contains("Success"));
+        assertEquals("200", operator.probe("hypha-1", "/ready?coordination"));
+        Await.value(() -> uidOf("hypha-2"), uid -> !uid.equals(evicted));
+        operator.awaitRollout();
+        load.awaitRunningOn(CORE);
+    }
+
+    private String evict(String pod) throws Exception {
+        return operator.sh("""
+                echo '{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "%1$s"}}' |
+                    kubectl create --raw /api/v1/namespaces/hypha/pods/%1$s/eviction -f - || true
+                """.formatted(pod));
+    }
+
+    /// To how many members a pod has connected. A follower needs them only for an election, but then at once.
+    private long raftConnectionsOf(String pod) throws Exception {
+        // The third column has the other end in hexadecimal, and 01 means established.
+        return operator.sh("kubectl -n hypha exec " + pod + " -- sh -c 'cat /proc/net/tcp*'")
+                .lines()
+                .map(line -> line.strip().split("\\s+", -1))
+                .filter(columns -> columns[2].endsWith(":%04X".formatted(7201)) && columns[3].equals("01"))
+                .map(columns -> columns[2])
+                .distinct()
+                .count();
+    }
+
+    private String uidOf(String pod) throws Exception {
+        return operator.sh("kubectl -n hypha get pod " + pod + " --ignore-not-found --output jsonpath={.metadata.uid}");
+    }
+
+    /// Runs the page's command, and then the line that it has added to the crontab.
+    private void renewCertificates(PodsUnderLoad load) throws Exception {
+        Path certificate = folder.resolve("keys/nodes/hypha-0/cert.pem");
+        load.application.ask("pin hypha-0");
+        for (String command : List.of(
+                DeploymentPage.section("Certificates").commands(), "env -i sh -c \"$(cut -d ' ' -f 6- ../crontab)\"")) {
+            String before = Files.readString(certificate);
+            operator.sh(command);
+            assertNotEquals(before, Files.readString(certificate));
+            awaitIssuedCertificates();
+        }
+        load.awaitRunningOn(CORE);
+        assertHas(load.application.ask("release"), "1 succeeded");
+    }
+
+    private void awaitIssuedCertificates() throws Exception {
+        for (String pod : CORE) {
+            awaitCertificate(pod, 7101, "nodes/" + pod);
+            awaitCertificate(pod, 7201, "nodes/" + pod);
+        }
+        String console =
+                operator.sh("kubectl -n hypha get pods --selector app.kubernetes.io/component=console -o name");
+        awaitCertificate(console.replace("pod/", ""), 7100, "https");
+    }
+
+    private void awaitCertificate(String pod, int port, String keys) throws Exception {
+        String issued =
+                Files.readString(folder.resolve("keys/" + keys + "/cert.pem")).strip();
+        Await.value(() -> operator.certificateAt(pod, port), shown -> shown.contains(issued));
     }
 
     @Test
     @OnlyInTrial
-    void podsAreReplacedOneByOneAndThenAllAtOnce() throws Exception {
-        try (Pods pods = new Pods("hypha-ca", folder, List.of());
-                ClusterRuntime client = form(pods, CORE)) {
-            var stock = Coordination.of(client).registers("shop", String.class);
-            try (var _ = new Books(client, folder)) {
-                for (String name : CORE.reversed()) {
-                    pods.delete(List.of(name));
-                    stock.put(name, "replaced");
-                    pods.start(List.of(name));
-                    pods.awaitReady();
-                    Thread.sleep(Duration.ofSeconds(
-                            pods.get(name).workload().manifest().number("spec.minReadySeconds")));
-                }
+    void podsScaleFromTwoToFiveAndBackUnderLoad() throws Exception {
+        List<String> added = BURST.subList(2, 5);
+        try (PodsUnderLoad load = startLoad()) {
+            operator.sh(DeploymentPage.section("Autoscaling").commands());
+            // There is no metrics server, so this does what the autoscaler would.
+            operator.sh("kubectl -n hypha scale statefulset/hypha-burst --replicas 5");
+            operator.awaitRollout();
+            load.awaitRunningOn(Stream.concat(CORE.stream(), BURST.stream()).toList());
+            load.application.ask("wander 40");
+            for (String pod : added) {
+                load.application.ask("pin " + pod);
             }
-            pods.delete(CORE);
-            pods.start(CORE);
-            pods.awaitReady();
-            pods.awaitMembers(client);
-            for (String name : CORE) {
-                assertEquals("replaced", stock.get(name).orElseThrow().value());
+
+            operator.sh("kubectl -n hypha scale statefulset/hypha-burst --replicas 2");
+            for (String pod : added) {
+                Await.value(() -> operator.probe(pod, "/ready"), "503"::equals);
             }
+            assertHas(load.application.ask("release"), "3 succeeded");
+            load.awaitRunningOn(
+                    Stream.concat(CORE.stream(), BURST.stream().limit(2)).toList());
+            operator.sh("kubectl -n hypha wait --for=delete --timeout=2m pod " + String.join(" ", added));
+
+            List<String> ways = load.application
+                    .ask("arrive")
+                    .lines()
+                    .filter(line -> line.startsWith("ran on "))
+                    .toList();
+            assertEquals(
+                    40,
+                    ways.stream()
+                            .filter(way -> way.matches(".* hypha-burst-[01]"))
+                            .count(),
+                    ways::toString);
+            assertTrue(ways.stream().anyMatch(way -> way.matches(".*burst-[2-4] .*")), ways::toString);
+            // The component also changes the settings of the core, which replaces its pods.
+            load.finish(Stream.concat(CORE.stream(), added.stream()).toList());
         }
+    }
+
+    private PodsUnderLoad startLoad() throws Exception {
+        operator.prepare();
+        operator.sh("kubectl label namespace hypha pod-security.kubernetes.io/enforce=restricted");
+        PodsUnderLoad.allow(operator);
+        operator.apply("laptop");
+        return new PodsUnderLoad(operator);
     }
 
     @Test
     @OnlyInTrial
-    void podsTakeNewCertificatesWithoutLosingACall() throws Exception {
-        try (Pods pods = new Pods("hypha-ca", folder, List.of());
-                ClusterRuntime client = form(pods, CORE);
-                var _ = new Books(client, folder)) {
-            JoinHandle<Integer> running = hold(client, pods.get("hypha-0"));
-            pods.renewCertificates();
-            for (String name : CORE) {
-                String issued = Files.readString(folder.resolve("keys/nodes/" + name + "/cert.pem"))
-                        .strip();
-                String show = "openssl s_client -connect " + pods.get(name).address() + ":7101 </dev/null";
-                await(() -> Programs.attempt("sh", "-c", show).output(), shown -> shown.contains(issued));
-            }
-            Thread.sleep(Duration.ofSeconds(15)); // the load goes on while connections are renewed, for up to 10 s
-            Files.createFile(folder.resolve("end"));
-            assertEquals(1, running.join());
-        }
+    void podsWithoutAQuorumAreAliveButNotReady() throws Exception {
+        operator.prepare();
+        operator.append(LAPTOP, "replicas: [{name: hypha, count: 1}]\n");
+        operator.sh("kubectl apply -k ../cluster/overlays/laptop");
+        Await.value(
+                () -> operator.sh("kubectl -n hypha logs hypha-0 || true"),
+                log -> log.contains("a quorum needs") && log.contains("listens at"));
+        assertEquals("503", operator.probe("hypha-0", "/ready"));
+        assertEquals("200", operator.probe("hypha-0", "/health"));
+
+        operator.sh("kubectl -n hypha scale statefulset/hypha --replicas 2");
+        Await.value(() -> operator.probe("hypha-0", "/ready"), "200"::equals);
+        assertEquals("503", operator.probe("hypha-0", "/ready?coordination"), "the first start needs all members");
+
+        operator.sh("kubectl -n hypha scale statefulset/hypha --replicas 3");
+        operator.awaitRollout();
+        assertEquals("200", operator.probe("hypha-0", "/ready?coordination"));
     }
 
+    @Test
+    @OnlyInTrial
+    void podsWriteToAShareOfRootWithTheComponentForThat() throws Exception {
+        operator.prepare();
+        // Like many shares, a hostPath does not get the fsGroup.
+        operator.append(LAPTOP, """
+                patches:
+                  - patch: |
+                      {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: hypha}, spec: {template: {spec: {volumes: [
+                        {name: data, persistentVolumeClaim: null, hostPath: {path: /var/lib/share, type: DirectoryOrCreate}}]}}}}
+                """);
+        operator.sh("kubectl apply -k ../cluster/overlays/laptop");
+        Await.value(
+                () -> operator.sh("kubectl -n hypha logs hypha-0 || true").replace("\\/", "/"),
+                log -> log.contains("HYP-CKPT-001") && log.contains("/data/checkpoints"));
+
+        operator.sh("sed -i 's|^patches:|  - ../../components/writable-data\\n&|' " + LAPTOP);
+        operator.apply("laptop");
+        assertEquals(10001, Files.getAttribute(cluster.nodeFile("/var/lib/share/checkpoints"), "unix:uid"));
+    }
+
+    /// cert-manager itself does not run. Folders of the node, which [CsiDriver] fills, replace the volumes of its
+    /// driver.
     @Test
     @OnlyInTrial
     void podsAcceptTheCertificatesThatTheyAskOfCertManager() throws Exception {
-        try (Pods pods = new Pods("cert-manager", folder, List.of());
-                ClusterRuntime client = form(pods, CORE)) {
-            assertEquals(
-                    12,
-                    Coordination.of(client)
-                            .registers("shop", Integer.class)
-                            .put("apples", 12)
-                            .value());
+        Overlay overlay = Overlay.render("cert-manager");
+        for (String pod : CORE) {
+            issue(overlay.get("StatefulSet", "hypha"), "tls", pod);
         }
+        issue(overlay.get("Deployment", "hypha-console"), "tls", "console");
+        issue(overlay.get("Deployment", "hypha-console"), "https", "console");
+        operator.prepare();
+        operator.append("../cluster/overlays/cert-manager/kustomization.yaml", """
+                  - ../../components/one-machine
+                patches:
+                  - target: {group: cert-manager.io}
+                    patch: "{$patch: delete, kind: Any, metadata: {name: any}}"
+                  - patch: |
+                      {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: hypha}, spec: {template: {spec: {
+                        volumes: [{name: tls, csi: null, hostPath: {path: /var/lib/issued/tls}}]}}}}
+                  - target: {kind: StatefulSet}
+                    patch: |
+                      - op: add
+                        path: /spec/template/spec/containers/0/env/-
+                        value: {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+                      - {op: test, path: /spec/template/spec/containers/0/volumeMounts/2/name, value: tls}
+                      - {op: add, path: /spec/template/spec/containers/0/volumeMounts/2/subPathExpr, value: $(POD_NAME)}
+                  - patch: |
+                      {apiVersion: apps/v1, kind: Deployment, metadata: {name: hypha-console}, spec: {template: {spec: {
+                        volumes: [{name: tls, csi: null, hostPath: {path: /var/lib/issued/tls/console}},
+                                  {name: https, csi: null, hostPath: {path: /var/lib/issued/https/console}}]}}}}
+                """);
+        operator.apply("cert-manager");
+        assertHas(operator.sh("operate register put shop/apples 1234; operate register get shop/apples"), "1234");
     }
 
-    @Test
-    @OnlyInTrial
-    void podsScaleFromTwoToFiveAndBackUnderLongTasks() throws Exception {
-        List<String> burst =
-                IntStream.range(0, 5).mapToObj(n -> "hypha-burst-" + n).toList();
-        List<String> added = burst.subList(2, 5);
-        Path end = folder.resolve("enough");
-        Call<String> wander = WorkCalls.wander(end.toString()).on(Placement.selecting("group = burst"));
-        try (Pods pods = new Pods("autoscaled", folder, burst);
-                ClusterRuntime client = form(
-                        pods,
-                        Stream.concat(CORE.stream(), burst.stream().limit(2)).toList())) {
-            List<JoinHandle<String>> movable = new ArrayList<>();
-            IntStream.range(0, 10).forEach(_ -> movable.add(client.spawn(wander)));
-            pods.start(added);
-            pods.awaitReady();
-            pods.awaitMembers(client);
-            List<JoinHandle<Integer>> fixed = new ArrayList<>();
-            for (String name : burst) {
-                fixed.add(hold(client, pods.get(name)));
-            }
-            IntStream.range(0, 30).forEach(_ -> movable.add(client.spawn(wander)));
-            try (var _ = new Books(client, folder)) {
-                Thread.sleep(Duration.ofSeconds(5));
-                added.forEach(name -> pods.get(name).process().destroy());
-                Thread.sleep(Duration.ofSeconds(40)); // beyond the default grace period of Kubernetes
-                Files.createFile(folder.resolve("end"));
-                pods.delete(added);
-            }
-            pods.awaitReady();
-            Files.createFile(end);
-            for (JoinHandle<Integer> task : fixed) {
-                assertEquals(1, task.join());
-            }
-            int moved = 0;
-            for (JoinHandle<String> task : movable) {
-                assertTrue(task.join().matches(".*hypha-burst-[01]"), task.join());
-                moved += task.join().contains(" ") ? 1 : 0;
-            }
-            System.out.println("trial: " + moved + " of 40 long tasks continued from their checkpoints");
-            assertTrue(moved > 0);
+    private void issue(Yaml workload, String volume, String pod) throws Exception {
+        Map<String, String> asked = new Workload(workload)
+                .pod()
+                .named("volumes", volume)
+                .orElseThrow()
+                .map("csi.volumeAttributes");
+        Path place = Files.createDirectories(cluster.nodeFile("/var/lib/issued/" + volume + "/" + pod));
+        for (var file : CsiDriver.issue(folder, asked, pod).entrySet()) {
+            Path written = Files.writeString(place.resolve(file.getKey()), file.getValue());
+            Files.setAttribute(written, "unix:gid", Integer.valueOf(asked.get("csi.cert-manager.io/fs-group")));
+            Files.setAttribute(written, "unix:mode", 0440);
         }
-    }
-
-    /// Starts pods, and returns a client when each of them knows all others.
-    private static ClusterRuntime form(Pods pods, List<String> names) throws Exception {
-        pods.start(names);
-        pods.awaitReady();
-        ClusterRuntime client = pods.client();
-        for (String name : names) {
-            await(
-                    () -> client.spawn(WorkCalls.workers().on(pods.get(name).only()))
-                            .outcome(),
-                    new Success<>(names.size())::equals);
-        }
-        return client;
-    }
-
-    private JoinHandle<Integer> hold(ClusterRuntime client, Pod pod) throws Exception {
-        JoinHandle<Integer> task =
-                client.spawn(WorkCalls.hold(folder.toString(), new byte[1]).on(pod.only()));
-        await(() -> Files.exists(folder.resolve(task.id().toString())));
-        return task;
     }
 }

@@ -43,12 +43,4 @@ final class Work {
     static byte[] zeros(int length) {
         return new byte[length];
     }
-
-    /// The number of workers that this node is connected to, with itself.
-    @DistributedFunction
-    static int workers() {
-        return (int) TaskContext.current().runtime().nodes().stream()
-                .filter(node -> node.labels().containsKey("group"))
-                .count();
-    }
 }
