@@ -38,18 +38,6 @@ final class KubernetesCluster implements AutoCloseable {
     private static final String JRE_CONFIG = """
             {"Cmd": ["/bin/bash"], "Env": ["JAVA_HOME=/opt/java/openjdk", "LANG=C.UTF-8",
              "PATH=/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"]}""";
-    private static final String VOLUME = """
-            ---
-            apiVersion: v1
-            kind: PersistentVolume
-            metadata: {name: %1$s}
-            spec:
-              capacity: {storage: 50Gi}
-              accessModes: [ReadWriteOnce, ReadWriteMany]
-              local: {path: /var/lib/volumes/%1$s}
-              nodeAffinity:
-                required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}
-            """;
 
     private final Path folder;
     private final Process script;
@@ -169,10 +157,25 @@ final class KubernetesCluster implements AutoCloseable {
         Path volumes = Files.createDirectories(nodeFile("/var/lib/volumes"));
         StringBuilder manifests = new StringBuilder();
         for (int i = 0; i < count; i++) {
-            manifests.append(VOLUME.formatted(
-                    Files.createTempDirectory(volumes, "volume-").getFileName()));
+            manifests.append(
+                    volumeNamed(Files.createTempDirectory(volumes, "volume-").getFileName()));
         }
         kubectl("create", "--filename", Files.writeString(folder.resolve("volumes.yaml"), manifests));
+    }
+
+    private static String volumeNamed(Path name) {
+        return """
+                ---
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: %1$s}
+                spec:
+                  capacity: {storage: 50Gi}
+                  accessModes: [ReadWriteOnce, ReadWriteMany]
+                  local: {path: /var/lib/volumes/%1$s}
+                  nodeAffinity:
+                    required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}
+                """.formatted(name);
     }
 
     /// Where this JVM finds the files of a bound claim.

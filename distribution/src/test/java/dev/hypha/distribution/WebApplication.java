@@ -40,7 +40,7 @@ final class WebApplication {
         signals = Files.createTempDirectory(Path.of("/data"), "signals");
     }
 
-    /// @param arguments the file of settings, and the seed of the batch
+    /// Takes the file of settings, and the seed of the batch.
     public static void main(String[] arguments) {
         try (ClusterRuntime runtime = ClusterRuntime.builder()
                 .config(ClusterConfig.load(Path.of(arguments[0]), Map.of()))
