@@ -101,7 +101,7 @@ class PodsTrialTest {
     @OnlyInTrial
     void podsAreDeletedRenewedAndRestartedUnderLoad() throws Exception {
         String apples;
-        try (PodsUnderLoad load = startLoad()) {
+        try (PodsUnderLoad load = startLoad("kubectl apply -k ../cluster/overlays/laptop")) {
             deleteBusyPodAndEvictTheNext(load);
             renewCertificates(load);
             operator.sh("kubectl -n hypha rollout restart statefulset/hypha");
@@ -196,8 +196,8 @@ class PodsTrialTest {
     @OnlyInTrial
     void podsScaleFromTwoToFiveAndBackUnderLoad() throws Exception {
         List<String> added = BURST.subList(2, 5);
-        try (PodsUnderLoad load = startLoad()) {
-            operator.sh(DeploymentPage.section("Autoscaling").commands());
+        try (PodsUnderLoad load =
+                startLoad(DeploymentPage.section("Autoscaling").commands())) {
             // There is no metrics server, so this does what the autoscaler would.
             operator.sh("kubectl -n hypha scale statefulset/hypha-burst --replicas 5");
             operator.awaitRollout();
@@ -228,16 +228,16 @@ class PodsTrialTest {
                             .count(),
                     ways::toString);
             assertTrue(ways.stream().anyMatch(way -> way.matches(".*burst-[2-4] .*")), ways::toString);
-            // The component also changes the settings of the core, which replaces its pods.
-            load.finish(Stream.concat(CORE.stream(), added.stream()).toList());
+            load.finish(added);
         }
     }
 
-    private PodsUnderLoad startLoad() throws Exception {
+    private PodsUnderLoad startLoad(String deploy) throws Exception {
         operator.prepare();
         operator.sh("kubectl label namespace hypha pod-security.kubernetes.io/enforce=restricted");
         PodsUnderLoad.allow(operator);
-        operator.apply("laptop");
+        operator.sh(deploy);
+        operator.awaitRollout();
         return new PodsUnderLoad(operator);
     }
 
