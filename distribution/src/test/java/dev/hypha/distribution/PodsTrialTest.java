@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("trial")
 @Tag("long")
 @Tag("process")
+@Tag("timed") // beside other tests, the pods get too little processor time to renew a lock
 class PodsTrialTest {
     private static final List<String> CORE = List.of("hypha-0", "hypha-1", "hypha-2");
     private static final List<String> BURST =
