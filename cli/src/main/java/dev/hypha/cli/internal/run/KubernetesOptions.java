@@ -65,7 +65,8 @@ final class KubernetesOptions implements HostOptions {
         return new HostGroup(
                 HostGroup.Kind.KUBERNETES,
                 setup.on(names.stream().map(name -> new PodMachine(name, pool)).toList()),
-                false, job::close);
+                false,
+                job::close);
     }
 
     private static String read(Path file) {

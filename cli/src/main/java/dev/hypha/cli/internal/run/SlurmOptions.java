@@ -39,6 +39,7 @@ final class SlurmOptions implements HostOptions {
                 setup.on(names.stream()
                         .map(name -> new SlurmMachine(name, srun, queue))
                         .toList()),
-                srun.exportsAll(), queue::close);
+                srun.exportsAll(),
+                queue::close);
     }
 }

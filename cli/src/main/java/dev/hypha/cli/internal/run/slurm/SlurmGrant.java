@@ -27,7 +27,8 @@ final class SlurmGrant {
             return new WorkerSize(cpus, srun.size().memory());
         }
         long own = cpus.orElse(1);
-        long sharing = srun.sharesMemory() ? Math.max(own, mostCpus(shell.call("variable", "SLURM_JOB_CPUS_PER_NODE"))) : own;
+        long sharing =
+                srun.sharesMemory() ? Math.max(own, mostCpus(shell.call("variable", "SLURM_JOB_CPUS_PER_NODE"))) : own;
         return new WorkerSize(cpus, memory(shell).map(it -> it.isPerCpu ? it.bytes * own : it.bytes / sharing * own));
     }
 
@@ -52,7 +53,8 @@ final class SlurmGrant {
         List<String> command = List.of("scontrol", "show", "job", shell.call("variable", "SLURM_JOB_ID"));
         return MEMORY.matcher(Tool.run(command, "", RemoteShell.LOGIN_MAX).output())
                 .results()
-                .map(found -> new Memory(MemorySizes.parse(found.group(2)), found.group(1).equals("CPU")))
+                .map(found -> new Memory(
+                        MemorySizes.parse(found.group(2)), found.group(1).equals("CPU")))
                 .findFirst();
     }
 }
