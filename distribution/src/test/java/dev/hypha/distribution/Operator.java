@@ -92,8 +92,7 @@ final class Operator implements AutoCloseable {
     }
 
     /// Follows the page up to its first overlay, defines `operate`, and copies the manifests to `../cluster`. Their
-    /// image
-    /// is `work:1`.
+    /// image is `work:1`.
     void prepare() throws IOException, InterruptedException {
         List<String> blocks = DeploymentPage.section("Kubernetes").blocks("sh");
         sh(blocks.getFirst().substring(0, blocks.getFirst().indexOf("kubectl apply -k")));

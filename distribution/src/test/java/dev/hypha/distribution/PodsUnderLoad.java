@@ -85,8 +85,7 @@ final class PodsUnderLoad implements AutoCloseable {
     }
 
     /// Ends the load. Requires that no call failed or ran twice, that each count came once, that the lock was never
-    /// lost,
-    /// and that no container was restarted.
+    /// lost, and that no container was restarted.
     ///
     /// @param ended the workers that must have ended meanwhile, with the exit code 0
     /// @return the last number that the holder of the lock has written to `shop/apples`

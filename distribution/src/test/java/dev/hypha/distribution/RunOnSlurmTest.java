@@ -143,11 +143,12 @@ class RunOnSlurmTest extends SchedulerSuite {
     void hostsOnOneNodeOfAnAllocationDivideItsMemoryAndTakeOnePortAfterTheOther() throws Exception {
         List<String> allocation = List.of("salloc", "--nodes=1", "--ntasks=2", "--mem=2000M");
         ChildJvm errands =
-                startWithin(allocation, 2, "--port=7101", "--slurm-option=--export=NONE", ERRANDS, THUMBNAILS);
+                startWithin(allocation, 3, "--port=7101", "--slurm-option=--export=NONE", ERRANDS, THUMBNAILS);
         ask(errands, "await 2");
 
+        errands.await("HYP-LAUNCH-009 1 of 3 workers wait for Slurm: job");
         assertHeapIsAQuarterOf(1000, errands);
-        assertEquals(times(2, worker(1)), ask(errands, "relay " + worker(1)));
+        assertEquals(times(2, "first edition"), ask(errands, "edition"));
         assertHas(finish(errands), "port 7101 is taken, so this worker listens at 7102");
         assertNothingIsLeft();
     }

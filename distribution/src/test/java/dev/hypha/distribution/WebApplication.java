@@ -20,8 +20,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 
 /// The application that [PodsTrialTest] runs in a pod. It keeps a batch running and a lock held, and follows the
-/// commands
-/// of a [Terminal]. It ends with an exception if a call fails or the lock is lost.
+/// commands of a [Terminal]. It ends with an exception if a call fails or the lock is lost.
 final class WebApplication {
     /// The folder on the shared volume in which workers record the calls of the batch.
     static final String EVENTS = "/data/call-events";

@@ -105,7 +105,8 @@ public final class Placer {
         return "has " + has + " for calls, but the call needs "
                 + (has.equals(needs) ? MemorySizes.text(needed - present) + " more" : needs)
                 + (resource.equals(NeedResources.PROCESS_MEMORY)
-                        ? " (start it with a larger -D" + resource + ", or lower the memory of @OwnProcess)"
+                        ? " (give it more memory, as by hypha run --memory, or a larger -D" + resource
+                                + ", or lower the memory of @OwnProcess)"
                         : "");
     }
 

@@ -29,8 +29,7 @@ record HealthResponse(boolean well, String body) {
     }
 
     /// Whether another process may be stopped next: this one is ready, and its replicas of Raft have caught up since
-    /// its
-    /// start. Until then they do not help to make a majority.
+    /// its start. Until then they do not help to make a majority.
     static HealthResponse readyWithCoordination(Collection<NodeReadings> nodes) {
         boolean starting = nodes.stream()
                 .anyMatch(each ->

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// An object of Kubernetes' API, or a part of one. A field that is missing, or of another type, reads as empty.
 record Json(Map<String, Object> fields) {
@@ -49,7 +50,7 @@ record Json(Map<String, Object> fields) {
     }
 
     String text(String name) {
-        return fields.get(name) instanceof Object value ? value.toString() : "";
+        return Objects.toString(fields.get(name), "");
     }
 
     boolean has(String name) {

@@ -46,21 +46,12 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
         if (spec.objects("containers").isEmpty()) {
             spec.append("containers", Json.empty().fields());
         }
-        fill(spec.objects("containers").getFirst());
+        Json worker = spec.objects("containers").getFirst();
+        fill(worker);
+        restrict(worker.object("securityContext"), spec.object("securityContext"));
         spec.set("restartPolicy", "Never")
                 .setIfMissing("automountServiceAccountToken", spec.has("serviceAccountName"))
                 .setIfMissing("enableServiceLinks", false)
-                .setIfMissing(
-                        "securityContext",
-                        Map.of(
-                                "runAsNonRoot",
-                                true,
-                                "runAsUser",
-                                USER,
-                                "runAsGroup",
-                                USER,
-                                "seccompProfile",
-                                Map.of("type", "RuntimeDefault")))
                 .append("volumes", Map.of("name", VOLUME, "emptyDir", Map.of()));
         return Json.empty().set("metadata", metadata.fields()).set("spec", spec.fields());
     }
@@ -73,12 +64,7 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
                 .setIfMissing("image", "eclipse-temurin:" + Runtime.version().feature() + "-jre")
                 .set("command", List.of("sh", "-c", WAIT))
                 .setIfMissing("workingDir", PRIVATE_FOLDER)
-                .setIfMissing(
-                        "securityContext",
-                        Map.of("allowPrivilegeEscalation", false, "capabilities", Map.of("drop", List.of("ALL"))))
-                .append("volumeMounts", Map.of("name", VOLUME, "mountPath", PRIVATE_FOLDER))
-                .append("env", granted(CPUS, "requests.cpu"))
-                .append("env", granted(MEMORY, "requests.memory"));
+                .append("volumeMounts", Map.of("name", VOLUME, "mountPath", PRIVATE_FOLDER));
         if (container.objects("env").stream()
                 .noneMatch(each -> each.text("name").equals("HOME"))) {
             container.append("env", Map.of("name", "HOME", "value", PRIVATE_FOLDER));
@@ -86,9 +72,33 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
         Json resources = container.object("resources");
         request(resources, "cpu", size.cpus().map(String::valueOf), "1");
         request(resources, "memory", size.memory().map(bytes -> Math.ceilDiv(bytes, 1 << 20) + "Mi"), "2Gi");
+        container.append("env", granted(CPUS, resources, "cpu")).append("env", granted(MEMORY, resources, "memory"));
     }
 
-    private static Map<String, Object> granted(String variable, String resource) {
+    /// Adds what the Pod Security level `restricted` demands, as far as the template leaves it open.
+    private static void restrict(Json own, Json ofPod) {
+        String user = own.has("runAsUser") ? own.text("runAsUser") : ofPod.text("runAsUser");
+        if (!own.has("runAsNonRoot") && !ofPod.has("runAsNonRoot") && !user.equals("0")) {
+            own.set("runAsNonRoot", true);
+            if (user.isEmpty()) {
+                own.set("runAsUser", USER);
+                if (!ofPod.has("runAsGroup")) {
+                    own.setIfMissing("runAsGroup", USER);
+                }
+            }
+        }
+        if (!ofPod.has("seccompProfile")) {
+            own.setIfMissing("seccompProfile", Map.of("type", "RuntimeDefault"));
+        }
+        if (!own.text("privileged").equals("true") && !user.equals("0")) {
+            own.setIfMissing("allowPrivilegeEscalation", false);
+            own.object("capabilities").setIfMissing("drop", List.of("ALL"));
+        }
+    }
+
+    /// A variable with the container's limit, or with its request if it has none.
+    private static Map<String, Object> granted(String variable, Json resources, String name) {
+        String resource = (resources.object("limits").has(name) ? "limits." : "requests.") + name;
         return Map.of("name", variable, "valueFrom", Map.of("resourceFieldRef", Map.of("resource", resource)));
     }
 

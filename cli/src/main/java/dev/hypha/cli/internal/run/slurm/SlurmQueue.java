@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,11 +17,13 @@ import java.util.regex.Pattern;
 /// Asks Slurm's controller on behalf of all workers of a run, and tells the user why some wait. Thread safe.
 public final class SlurmQueue implements AutoCloseable {
     private static final Pattern QUEUED = Pattern.compile("job (\\d+) queued");
-    private static final Pattern STEP_WAITS = Pattern.compile("step creation (temporarily|still) disabled");
     private static final Pattern KILL_WAIT = Pattern.compile("(?m)^KillWait\\s*=\\s*(\\d{1,5})");
     private static final Duration USUAL_KILL_WAIT = Duration.ofSeconds(30);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
     private static final Duration PAUSE_FIRST = Duration.ofSeconds(2);
+
+    /// A step that fits starts sooner. One that does not is in no queue, and `srun` says so only after minutes.
+    private static final Duration STEP_START_MAX = Duration.ofSeconds(5);
 
     /// All users of a cluster share its controller.
     private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
@@ -28,7 +31,10 @@ public final class SlurmQueue implements AutoCloseable {
     private final Srun srun;
     private final int workers;
     private final Messages messages;
-    private final Set<Carrier> waiting = ConcurrentHashMap.newKeySet();
+
+    /// With the time at which each was started.
+    private final Map<Carrier, Long> waiting = new ConcurrentHashMap<>();
+
     private final BackgroundLoop loop =
             new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-run-queue"), this::look);
     private Optional<Duration> killWait = Optional.empty();
@@ -45,7 +51,7 @@ public final class SlurmQueue implements AutoCloseable {
     }
 
     void add(Carrier pending) {
-        waiting.add(pending);
+        waiting.put(pending, System.nanoTime());
     }
 
     void remove(Carrier pending) {
@@ -68,18 +74,20 @@ public final class SlurmQueue implements AutoCloseable {
     }
 
     private Duration look() throws InterruptedException {
-        List<String> said =
-                waiting.stream().map(each -> String.join("\n", each.errors())).toList();
-        List<String> jobs = said.stream()
-                .flatMap(text -> QUEUED.matcher(text).results().limit(1))
+        List<String> jobs = waiting.keySet().stream()
+                .flatMap(each -> QUEUED.matcher(String.join("\n", each.errors()))
+                        .results()
+                        .limit(1))
                 .map(found -> found.group(1))
                 .toList();
-        long steps = said.stream().filter(STEP_WAITS.asPredicate()).count();
+        long steps = waiting.values().stream()
+                .filter(since -> srun.allocation().isPresent() && System.nanoTime() - since > STEP_START_MAX.toNanos())
+                .count();
         if (steps > 0 && reported.add("steps")) {
             say(
                     steps,
                     "job " + srun.allocation().orElse("") + " has no free processors or memory; ask for fewer or"
-                            + " smaller workers, or add --slurm-option=--overlap if this shell is a step that holds them");
+                            + " smaller workers, or add --slurm-option=--overlap if this program runs in a step that holds them");
         }
         if (jobs.isEmpty()) {
             pause = PAUSE_FIRST;
@@ -127,6 +135,6 @@ public final class SlurmQueue implements AutoCloseable {
     @Override
     public void close() {
         loop.close();
-        waiting.forEach(Carrier::kill);
+        waiting.keySet().forEach(Carrier::kill);
     }
 }

@@ -15,6 +15,8 @@ public interface Route {
         Connection connect(Endpoint.Tcp endpoint) throws InterruptedException;
     }
 
+    /// Chooses a way, and opens a connection by it.
+    ///
     /// @throws dev.hypha.transport.TransportException if no way leads there now
     Connection connect(Dialler dialler) throws InterruptedException;
 

@@ -21,6 +21,8 @@ abstract sealed class WorkerProcess permits PipedWorker, KeptWorker {
     /// The exit code of a JVM after SIGTERM.
     private static final int TERMINATED = 143;
 
+    private static final int KILLED = 137;
+
     /// Fails if the worker ends before it is ready.
     final CompletableFuture<Integer> port = new CompletableFuture<>();
 
@@ -40,6 +42,7 @@ abstract sealed class WorkerProcess permits PipedWorker, KeptWorker {
         return switch (exitCode) {
             case WorkerMain.DESERTED -> "the program was suspended or cut off for too long";
             case TERMINATED -> "exit code " + exitCode + ": SIGTERM, as at an eviction, a time limit or a shutdown";
+            case KILLED -> "exit code " + exitCode + ": SIGKILL, as when it takes more than its --memory";
             default -> "exit code " + exitCode;
         };
     }

@@ -75,6 +75,60 @@ class PodTemplateTest {
                 spec.objects("containers").getLast().fields());
     }
 
+    @Test
+    void aPartOfASecurityContextKeepsTheOtherDefaults() throws InterruptedException {
+        Json worker = workerOf("""
+                spec:
+                  securityContext: {fsGroup: 2000}
+                  containers: [{securityContext: {readOnlyRootFilesystem: true}}]
+                """);
+
+        assertEquals(
+                Map.of(
+                        "readOnlyRootFilesystem",
+                        true,
+                        "runAsNonRoot",
+                        true,
+                        "runAsUser",
+                        10_001,
+                        "runAsGroup",
+                        10_001,
+                        "seccompProfile",
+                        Map.of("type", "RuntimeDefault"),
+                        "allowPrivilegeEscalation",
+                        false,
+                        "capabilities",
+                        Map.of("drop", List.of("ALL"))),
+                worker.object("securityContext").fields());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"runAsUser: 0", "runAsUser: 1000", "runAsNonRoot: true"})
+    void aTemplateThatSpeaksOfTheUserChoosesIt(String field) throws InterruptedException {
+        Json security = workerOf("spec: {securityContext: {" + field + "}}").object("securityContext");
+
+        assertEquals("", security.text("runAsUser"));
+        assertEquals(field.endsWith("1000"), security.has("runAsNonRoot"));
+    }
+
+    @Test
+    void aWorkerIsToldItsLimitOrElseItsRequest() throws InterruptedException {
+        Json worker = workerOf(
+                "spec: {containers: [{resources: {requests: {cpu: 2, memory: 256Mi}, limits: {memory: 4Gi}}}]}");
+
+        assertEquals(
+                List.of("", "requests.cpu", "limits.memory"),
+                worker.objects("env").stream()
+                        .map(each -> each.object("valueFrom")
+                                .object("resourceFieldRef")
+                                .text("resource"))
+                        .toList());
+    }
+
+    private static Json workerOf(String yaml) throws InterruptedException {
+        return build(yaml, NO_SIZE).object("spec").objects("containers").getFirst();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
