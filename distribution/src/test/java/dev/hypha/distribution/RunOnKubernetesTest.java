@@ -182,12 +182,14 @@ class RunOnKubernetesTest extends SchedulerSuite {
                   containers:
                     - name: worker
                       env: [{name: REGION, value: north}]
+                      securityContext: {readOnlyRootFilesystem: true}
                 """);
 
         ChildJvm errands = errandsOnAll(
                 1, "--context=other", "--namespace=" + user.namespace, "--pod-template=" + template, "--memory=600MB");
 
         assertEquals("[north]", ask(errands, "variable REGION"));
+        assertEquals("[true]", ask(errands, "share 1000"));
         assertEquals(
                 "1 600Mi",
                 user.admin(

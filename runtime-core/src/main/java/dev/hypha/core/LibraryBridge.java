@@ -14,6 +14,7 @@ import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.transport.PeerInfo;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,6 +134,11 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public boolean isPartialMesh() {
         return isPartialMesh;
+    }
+
+    @Override
+    public Duration placementTimeout() {
+        return parts.base().options().placementTimeout();
     }
 
     @Override

@@ -8,12 +8,14 @@ import dev.hypha.Call;
 import dev.hypha.CallFailedException;
 import dev.hypha.ClusterNode;
 import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
 import dev.hypha.Placement;
 import dev.hypha.Shared;
 import dev.hypha.blobs.Shop.Prices;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.cluster.FencingPolicy;
+import dev.hypha.core.NodeOptions;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.membership.MembershipOptions;
 import dev.hypha.spi.RuntimeEvent;
@@ -22,10 +24,12 @@ import dev.hypha.testkit.internal.Await;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,22 +55,27 @@ class PartialMeshTest {
 
     @BeforeEach
     void start() {
-        for (String name : WORKERS) {
-            start(ClusterRuntime.builder()
-                    .node(name)
-                    .listen(endpoint(name))
-                    .advertise(endpoint("walled-" + name))
-                    .listener(new RuntimeListener() {
-                        @Override
-                        public void occurred(RuntimeEvent event) {
-                            if (event instanceof RuntimeEvent.ProbeEnded probe) {
-                                probesOfWorkers.add(probe);
-                            }
-                        }
-                    }));
-        }
-        client = start(ClusterRuntime.builder().client().peers(endpoint("a"), endpoint("b")));
+        WORKERS.forEach(this::startWorker);
+        client = start(ClusterRuntime.builder()
+                .client()
+                .options(NodeOptions.DEFAULT.withPlacementTimeout(Duration.ofMinutes(2)))
+                .peers(endpoint("a"), endpoint("b")));
         Await.until(() -> started.stream().allMatch(each -> each.view().nodes().size() == started.size()));
+    }
+
+    private void startWorker(String name) {
+        start(ClusterRuntime.builder()
+                .node(name)
+                .listen(endpoint(name))
+                .advertise(endpoint("walled-" + name))
+                .listener(new RuntimeListener() {
+                    @Override
+                    public void occurred(RuntimeEvent event) {
+                        if (event instanceof RuntimeEvent.ProbeEnded probe) {
+                            probesOfWorkers.add(probe);
+                        }
+                    }
+                }));
     }
 
     private ClusterRuntime start(ClusterRuntimeBuilder node) {
@@ -133,6 +142,22 @@ class PartialMeshTest {
         }
 
         assertEquals(3, receivedByClient());
+    }
+
+    @Test
+    void anOpenShareOutlastsAllWorkersAndANewOneWaitsForTheNext() throws Exception {
+        Share<Prices> before = Sharing.of(client).put(Prices.of(10));
+        started.subList(0, WORKERS.size()).forEach(ClusterRuntime::kill);
+        Await.until(() ->
+                client.nodes().stream().noneMatch(node -> node.runsCalls() && node.state() == NodeInfo.State.ACTIVE));
+        FutureTask<Share<Prices>> meanwhile =
+                new FutureTask<>(() -> Sharing.of(client).put(Prices.of(20)));
+        Thread.startVirtualThread(meanwhile);
+
+        startWorker("a");
+
+        assertEquals(19, run("a", ShopCalls.price(meanwhile.get().ref(), 19)));
+        assertEquals(9, run("a", ShopCalls.price(before.ref(), 9)));
     }
 
     @Test

@@ -80,7 +80,7 @@ public final class BlobService implements NodeService {
         copies = new Copies(workers, files, leases, fetcher);
         uploads = new IncomingUploads(workers.self(), files, leases, copies, received);
         values = new LoadedValues(node.calls(), files, leases, fetcher, copies);
-        shares = new OwnedShares(node, leases, Durations.parse(setting(BlobsLibrary.GRACE)));
+        shares = new OwnedShares(node, files, leases, Durations.parse(setting(BlobsLibrary.GRACE)));
         deliveries = new Deliveries(node, shares, files, leases, fetcher);
         // Separate threads, because a repair may take minutes.
         threads = List.of(

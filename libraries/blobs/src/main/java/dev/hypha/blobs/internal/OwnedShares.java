@@ -15,7 +15,6 @@ import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.OnceLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,17 +48,16 @@ public final class OwnedShares {
 
     /// Of the values that are on their way to a first worker, by their keys.
     private final Map<String, Long> checksums = new ConcurrentHashMap<>();
-    /// Of open shares, for [Deliveries]. The collector takes them before the heap runs out.
-    private final Map<String, SoftReference<Pieces>> originals = new ConcurrentHashMap<>();
-    private final boolean keepsOriginals;
+    private final Originals originals;
     private final OnceLog warnings = new OnceLog(OwnedShares.class);
     /// Keeps a renewal from arriving after the time that `keepFor` has set.
     private final Lock renewing = new ReentrantLock();
 
-    OwnedShares(NodeBridge node, Leases leases, Duration grace) {
+    OwnedShares(NodeBridge node, BlobFiles files, Leases leases, Duration grace) {
         this.workers = new Workers(node);
         this.calls = node.calls();
-        this.keepsOriginals = node.isPartialMesh() && !node.runtime().self().runsCalls();
+        this.originals = new Originals(
+                files, node.isPartialMesh() && !node.runtime().self().runsCalls());
         this.leases = leases;
         this.grace = grace;
     }
@@ -78,7 +76,7 @@ public final class OwnedShares {
         out.writeValue(value);
         ByteBuffer content = out.buffer().flip();
         try {
-            return share(new Digest().add(content), false, Pieces.of(content), _ -> {});
+            return share(new Digest().add(content), Optional.empty(), Pieces.of(content), _ -> {});
         } catch (IOException e) {
             throw new UncheckedIOException("HYP-SHARE-005 " + e.getMessage(), e);
         }
@@ -90,13 +88,13 @@ public final class OwnedShares {
             throw new IOException(file + " is not a regular file; pack a folder into one, or save a pipe's content");
         }
         Digest content = new Digest().addRest(file);
-        return share(content, true, Pieces.of(file, content.bytes()), progress);
+        return share(content, Optional.of(file), Pieces.of(file, content.bytes()), progress);
     }
 
-    private OpenShare share(Digest content, boolean isFile, Pieces pieces, Consumer<Progress> progress)
+    private OpenShare share(Digest content, Optional<Path> file, Pieces pieces, Consumer<Progress> progress)
             throws IOException, InterruptedException {
         String secret = UUID.randomUUID().toString();
-        ValueKey key = ValueKey.of(secret, content.text(), content.bytes(), isFile);
+        ValueKey key = ValueKey.of(secret, content.text(), content.bytes(), file.isPresent());
         OpenShare share = new OpenShare(this, key, secret);
         open.add(share.claim()); // the first copy needs renewals while the second one is made
         checksums.put(key.text(), content.checksum());
@@ -115,9 +113,7 @@ public final class OwnedShares {
                 throw new SharedValueException("HYP-SHARE-002 " + key + " cannot be stored: " + reply.text());
             }
             isKept = true;
-            if (keepsOriginals) {
-                originals.put(key.text(), new SoftReference<>(pieces));
-            }
+            originals.add(key, pieces, file);
             warnIfLeftOpen(share);
             return share;
         } finally {
@@ -134,9 +130,7 @@ public final class OwnedShares {
 
     /// Another upload of an open share, if its original is still known.
     Optional<Upload> uploadOf(ValueKey key) {
-        return Optional.ofNullable(originals.get(key.text()))
-                .map(SoftReference::get)
-                .map(pieces -> upload(key, pieces));
+        return originals.find(key).map(pieces -> upload(key, pieces));
     }
 
     Optional<Long> checksumOf(String key) {
@@ -161,9 +155,11 @@ public final class OwnedShares {
 
     /// This node comes first, which spares a transfer.
     private List<NodeId> awaitWorkers(ValueKey key) throws InterruptedException {
-        long until = leases.now() + WORKER_WAIT.toMillis();
+        long patience =
+                Math.max(WORKER_WAIT.toMillis(), workers.replacementWait().toMillis());
+        long until = leases.now() + patience;
         while (workers.active().isEmpty() && leases.now() < until) {
-            until = workers.isAnyAbsent() ? leases.now() + WORKER_WAIT.toMillis() : until;
+            until = workers.isAnyAbsent() ? leases.now() + patience : until;
             Thread.sleep(PAUSE);
         }
         return workers.activeFor(key.id()).stream()

@@ -30,19 +30,20 @@ record Upload(Workers workers, Offer offer, long bytes, Pieces pieces) {
         List<NodeId> get() throws InterruptedException;
     }
 
-    /// Begins anew after a break, as long as a connection has a grace.
+    /// Begins anew after a break, as long as a connection has a grace or its worker is replaced.
     Reply throughBreaks(Candidates next) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         while (true) {
             List<NodeId> candidates = next.get();
             Reply reply = toFirstOf(candidates).reply();
-            Duration failing = Duration.ofNanos(System.nanoTime() - begun);
-            if (reply.status() != Status.ABSENT
-                    || candidates.isEmpty()
-                    || !(workers.isAnyAbsent() || workers.maySoonBeAbsent(failing))) {
+            if (reply.status() != Status.ABSENT || candidates.isEmpty()) {
                 return reply;
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(PAUSE); // a call may fail before the node's view shows why
+            Duration failing = Duration.ofNanos(System.nanoTime() - begun);
+            if (!(workers.isAnyAbsent() || workers.maySoonBeAbsent(failing) || workers.areBeingReplaced(candidates))) {
+                return reply;
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.transport.PeerInfo;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +101,9 @@ public interface NodeBridge {
 
     /// Whether workers may be unable to reach each other, while clients reach all of them.
     boolean isPartialMesh();
+
+    /// How long its calls wait for a worker that is not connected.
+    Duration placementTimeout();
 
     /// All that the node holds for calls, such as slots, credit and entries of tables. It is empty at rest.
     Map<String, Long> held();

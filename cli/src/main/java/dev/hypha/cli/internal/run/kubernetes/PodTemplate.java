@@ -31,7 +31,6 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
             """.formatted(KEEPER);
 
     private static final int USER = 10_001;
-    private static final String VOLUME = "hypha-run";
 
     /// The part `template` of the Job.
     Json build() throws InterruptedException {
@@ -48,11 +47,12 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
         }
         Json worker = spec.objects("containers").getFirst();
         fill(worker);
+        mountEmptyFolder(spec, worker, "hypha-run", PRIVATE_FOLDER);
+        mountEmptyFolder(spec, worker, "hypha-tmp", "/tmp"); // a policy may make the root read-only
         restrict(worker.object("securityContext"), spec.object("securityContext"));
         spec.set("restartPolicy", "Never")
                 .setIfMissing("automountServiceAccountToken", spec.has("serviceAccountName"))
-                .setIfMissing("enableServiceLinks", false)
-                .append("volumes", Map.of("name", VOLUME, "emptyDir", Map.of()));
+                .setIfMissing("enableServiceLinks", false);
         return Json.empty().set("metadata", metadata.fields()).set("spec", spec.fields());
     }
 
@@ -63,8 +63,7 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
                 .setIfMissing("name", "worker")
                 .setIfMissing("image", "eclipse-temurin:" + Runtime.version().feature() + "-jre")
                 .set("command", List.of("sh", "-c", WAIT))
-                .setIfMissing("workingDir", PRIVATE_FOLDER)
-                .append("volumeMounts", Map.of("name", VOLUME, "mountPath", PRIVATE_FOLDER));
+                .setIfMissing("workingDir", PRIVATE_FOLDER);
         if (container.objects("env").stream()
                 .noneMatch(each -> each.text("name").equals("HOME"))) {
             container.append("env", Map.of("name", "HOME", "value", PRIVATE_FOLDER));
@@ -73,6 +72,14 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
         request(resources, "cpu", size.cpus().map(String::valueOf), "1");
         request(resources, "memory", size.memory().map(bytes -> Math.ceilDiv(bytes, 1 << 20) + "Mi"), "2Gi");
         container.append("env", granted(CPUS, resources, "cpu")).append("env", granted(MEMORY, resources, "memory"));
+    }
+
+    private static void mountEmptyFolder(Json spec, Json container, String volume, String path) {
+        if (container.objects("volumeMounts").stream()
+                .noneMatch(each -> each.text("mountPath").matches(path + "/?"))) {
+            spec.append("volumes", Map.of("name", volume, "emptyDir", Map.of()));
+            container.append("volumeMounts", Map.of("name", volume, "mountPath", path));
+        }
     }
 
     /// Adds what the Pod Security level `restricted` demands, as far as the template leaves it open.

@@ -59,6 +59,17 @@ public final class Workers {
         return node.hasGrace() && failing.compareTo(QUESTION) >= 0 && failing.compareTo(UNNOTICED_MAX) < 0;
     }
 
+    /// How long to wait for a worker while there is none. In a partial mesh, such as that of `hypha run`, all may be
+    /// replaced at once, and that is as long as calls wait. Otherwise zero.
+    public Duration replacementWait() {
+        return node.isPartialMesh() ? node.placementTimeout() : Duration.ZERO;
+    }
+
+    /// Whether some of these workers have ended or drain, and others are to be waited for.
+    public boolean areBeingReplaced(List<NodeId> some) {
+        return replacementWait().isPositive() && !active().containsAll(some);
+    }
+
     /// Whether a worker drains. It cannot be asked, but it still sends what it has.
     public boolean isAnotherDraining() {
         return in(NodeInfo.State.DRAINING).stream().anyMatch(each -> !each.equals(self()));
