@@ -3,6 +3,7 @@ package dev.hypha.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
@@ -64,7 +65,13 @@ class RunBehindJumpHostTest extends HostsSuite {
         machines.close();
         machines = closeAtEnd(Machines.behindJumpHost(folder, count));
 
-        ChildJvm errands = errands(count, "--cpus=1", "--memory=384MB");
+        ChildJvm errands = errands(count, "--cpus=1", "--memory=384MB", "-J-XX:TieredStopAtLevel=1");
+        // They share this machine, and so take longer than one wait allows.
+        for (int hosts = 1; hosts <= count; hosts++) {
+            int uploads = hosts;
+            Await.until(errands::output, () -> linesWith(errands, ": sending ") >= uploads);
+        }
+        Await.until(errands::output, () -> linesWith(errands, "running on") > 0);
         for (int workers = 1; workers <= count; workers++) {
             ask(errands, "await " + workers);
         }
