@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /// Connects a worker to another one at the address that answers first. Hosts behind one NAT reach each other only at
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
 final class RouteBetweenWorkers implements Route {
     /// Covers a lost packet, which is sent again after a second.
     private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    /// A new worker dials all others. Together their handshakes would outlast each one's timeout, and begin anew.
+    private static final Semaphore HANDSHAKES = new Semaphore(2, true);
 
     private final WorkerList.Entry worker;
     private final Runnable whenUnreachable;
@@ -33,6 +37,7 @@ final class RouteBetweenWorkers implements Route {
     @Override
     public Connection connect(Dialler dialler) throws InterruptedException {
         Endpoint.Tcp chosen = choose();
+        HANDSHAKES.acquire();
         try {
             Connection connection = dialler.connect(chosen);
             isKnown = true;
@@ -40,6 +45,8 @@ final class RouteBetweenWorkers implements Route {
         } catch (TransportException e) {
             strangers = List.of(chosen);
             throw e;
+        } finally {
+            HANDSHAKES.release();
         }
     }
 
