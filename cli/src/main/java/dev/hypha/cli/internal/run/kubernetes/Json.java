@@ -26,9 +26,12 @@ record Json(Map<String, Object> fields) {
 
     /// The object in a field. It is added if it is missing, so that it can be filled.
     Json object(String name) {
-        Json found = fields.get(name) instanceof Map<?, ?> map ? of(map) : empty();
-        fields.put(name, found.fields);
-        return found;
+        if (fields.get(name) instanceof Map<?, ?> map) {
+            return of(map);
+        }
+        Json added = empty();
+        fields.put(name, added.fields);
+        return added;
     }
 
     /// The objects of a list.

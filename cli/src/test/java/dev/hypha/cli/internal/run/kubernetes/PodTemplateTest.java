@@ -117,8 +117,9 @@ class PodTemplateTest {
                 "spec: {containers: [{resources: {requests: {cpu: 2, memory: 256Mi}, limits: {memory: 4Gi}}}]}");
 
         assertEquals(
-                List.of("", "requests.cpu", "limits.memory"),
+                List.of("requests.cpu", "limits.memory"),
                 worker.objects("env").stream()
+                        .filter(each -> each.has("valueFrom"))
                         .map(each -> each.object("valueFrom")
                                 .object("resourceFieldRef")
                                 .text("resource"))
