@@ -87,25 +87,30 @@ abstract class HostsFixture extends RunFixture {
     }
 
     void assertThumbnailsEqualThoseOfAPlainLoop(ChildJvm errands) throws IOException {
+        assertThumbnailsEqualThoseOfAPlainLoop(errands, PHOTOS, WIDTH);
+    }
+
+    void assertThumbnailsEqualThoseOfAPlainLoop(ChildJvm errands, int photos, int width) throws IOException {
         Path in = Files.createDirectory(folder.resolve("in"));
         Random random = new Random(Trial.SEED);
-        for (int i = 0; i < PHOTOS; i++) {
-            ImageIO.write(drawPhoto(random), "jpg", in.resolve(i + ".jpg").toFile());
+        for (int i = 0; i < photos; i++) {
+            ImageIO.write(
+                    drawPhoto(random, width), "jpg", in.resolve(i + ".jpg").toFile());
         }
         ask(errands, "thumbnails in out");
         ask(errands, "plain-loop in plain");
-        for (int i = 0; i < PHOTOS; i++) {
+        for (int i = 0; i < photos; i++) {
             Path plain = folder.resolve("plain/" + i + ".jpg");
             assertEquals(-1, Files.mismatch(plain, folder.resolve("out/" + i + ".jpg")), plain::toString);
         }
     }
 
-    private static BufferedImage drawPhoto(Random random) {
-        BufferedImage image = new BufferedImage(WIDTH, WIDTH * 3 / 4, BufferedImage.TYPE_INT_RGB);
+    private static BufferedImage drawPhoto(Random random, int width) {
+        BufferedImage image = new BufferedImage(width, width * 3 / 4, BufferedImage.TYPE_INT_RGB);
         Graphics canvas = image.getGraphics();
         for (int shape = 0; shape < 100; shape++) {
             canvas.setColor(new Color(random.nextInt()));
-            canvas.fillOval(random.nextInt(WIDTH), random.nextInt(WIDTH), random.nextInt(WIDTH / 4), WIDTH / 8);
+            canvas.fillOval(random.nextInt(width), random.nextInt(width), random.nextInt(width / 4), width / 8);
         }
         return image;
     }

@@ -77,7 +77,7 @@ class RunBehindJumpHostTest extends HostsSuite {
         }
 
         assertEquals(times(count, "first edition"), ask(errands, "edition"));
-        assertThumbnailsEqualThoseOfAPlainLoop(errands);
+        assertThumbnailsEqualThoseOfAPlainLoop(errands, count, 400); // each of these JVMs begins cold
         assertFalse(finish(errands).contains("HYP-LAUNCH"), errands::output);
         String jumpHostsLog = Files.readString(machines.folder.resolve("gate.log"));
         assertFalse(jumpHostsLog.contains("MaxStartups"), jumpHostsLog);
