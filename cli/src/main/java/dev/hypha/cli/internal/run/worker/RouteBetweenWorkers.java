@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /// Connects a worker to another one at the address that answers first. Hosts behind one NAT reach each other only at
@@ -21,6 +22,10 @@ final class RouteBetweenWorkers implements Route {
     /// A new worker dials all others. Together their handshakes would outlast each one's timeout, and begin anew.
     private static final Semaphore HANDSHAKES = new Semaphore(2, true);
 
+    /// A JVM that gets no processor may miss one answer.
+    private static final int FAILURES_REPORTED = 2;
+
+    private final AtomicInteger failures = new AtomicInteger();
     private final WorkerList.Entry worker;
     private final Runnable whenUnreachable;
     private volatile boolean isKnown;
@@ -61,7 +66,7 @@ final class RouteBetweenWorkers implements Route {
             return threads.invokeAny(
                     candidates.stream().map(RouteBetweenWorkers::probing).toList());
         } catch (ExecutionException e) {
-            if (!isKnown) {
+            if (!isKnown && failures.incrementAndGet() >= FAILURES_REPORTED) {
                 isKnown = true;
                 whenUnreachable.run();
             }
