@@ -58,8 +58,14 @@ class TlsResumptionTest extends ResumptionContract {
         return TransportException.Code.NOT_AUTHENTICATED;
     }
 
-    private void assertNotResumed(String why) throws Exception {
+    /// The keys must change before the break. Afterwards, a handshake with the former ones may be on its way.
+    private void breakWith(TestPeer peer, TlsCredentials credentials) throws Exception {
+        server.connection();
+        keysOf(peer).current = credentials;
         relay.cut(false);
+    }
+
+    private void assertNotResumed(String why) throws Exception {
         assertHas(client.closeReason().message(), why);
         assertEquals(0, server.resumptions.get());
         assertFalse(server.closed.isDone());
@@ -68,10 +74,8 @@ class TlsResumptionTest extends ResumptionContract {
     @Test
     void aRevokedClientCannotResume() throws Exception {
         connect();
-        interrupt();
-        keysOf(server).current = keysOf(server)
-                .issued
-                .trusting(List.of(CA.revoking(keysOf(client).issued.certificate())), CA);
+        var revoked = List.of(CA.revoking(keysOf(client).issued.certificate()));
+        breakWith(server, keysOf(server).issued.trusting(revoked, CA));
         assertNotResumed("HYP-SEC-");
     }
 
@@ -80,17 +84,14 @@ class TlsResumptionTest extends ResumptionContract {
     void anotherIdentityCannotResume() throws Exception {
         client.self = new Hello("test", client.self.node(), 1, 1, false, Map.of(), List.of(), 0);
         connect();
-        interrupt();
-        keysOf(client).current = CA.client("test", "client").trusting(CA);
+        breakWith(client, CA.client("test", "client").trusting(CA));
         assertNotResumed("belongs to another process");
     }
 
     @Test
     void aRenewedCertificateResumes() throws Exception {
         connect();
-        interrupt();
-        keysOf(client).current = CA.node("test", "client").trusting(CA);
-        relay.cut(false);
+        breakWith(client, CA.node("test", "client").trusting(CA));
         Await.until("the resumption", () -> server.resumptions.get() > 0);
     }
 }
