@@ -14,6 +14,7 @@ import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.RuntimeListener;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// Workers that start and end with the program, one on each [Host]. They start in parallel. The program waits for
 /// all of them, or only for the first of a scheduler.
 public final class StartedWorkers implements Workers, Supervisor.Owner {
+    /// How long the program waits for its next connection. Many handshakes share its processors and its uplink.
     private static final Duration CONNECTING_MAX = Duration.ofSeconds(20);
+
     private static final Duration CONNECTING_PAUSE = Duration.ofMillis(5);
 
     /// A scheduler's next host may work where one has failed.
@@ -49,6 +52,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
 
     private final Set<String> announced = ConcurrentHashMap.newKeySet();
     private volatile boolean hasBegun;
+    private volatile boolean hasEnded;
 
     /// That of `--port`, or 0.
     private volatile int port;
@@ -170,7 +174,8 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     /// A worker that is just ending cannot be reached either.
     @Override
     public void cannotReach(Host host, String other) {
-        boolean isEnding = !running().contains(other)
+        boolean isEnding = hasEnded
+                || !running().contains(other)
                 || clients.stream()
                         .flatMap(client -> client.nodes().stream())
                         .anyMatch(node -> node.id().name().equals(other) && node.state() == NodeInfo.State.DRAINING);
@@ -248,8 +253,10 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     /// @return those that it has reached
     private List<String> awaitConnections(ClusterRuntime client, List<String> expected) throws InterruptedException {
         long begun = System.nanoTime();
+        Set<String> reached = new HashSet<>();
         while (true) {
             List<String> connected = connected(client);
+            begun = reached.addAll(connected) ? System.nanoTime() : begun;
             if (running().stream().filter(expected::contains).allMatch(connected::contains)
                     || System.nanoTime() - begun > CONNECTING_MAX.toNanos()) {
                 return connected;
@@ -274,6 +281,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
 
     @Override
     public void end(boolean hasReturned) {
+        hasEnded = true;
         RunLog.hideBreaks();
         try (ExecutorService threads =
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
