@@ -2,14 +2,13 @@ import module java.base;
 import module java.desktop;
 import dev.hypha.*;
 import dev.hypha.annotations.DistributedFunction;
-import java.time.Duration;
 
 /// Makes a JPEG for each image of a folder: hypha run [--ssh HOSTS] Thumbnails.java IN OUT
-/// Images travel as bytes, so workers need no shared disk, and a second run converts only what is new or changed.
+/// The images travel to the workers, so these need no shared disk, and a second run converts only what is new or changed.
 class Thumbnails {
-    @DistributedFunction(idempotent = true)
-    static byte[] shrink(byte[] file, int pixels) throws IOException {
-        BufferedImage image = ImageIO.read(new ByteArrayInputStream(file));
+    @DistributedFunction(idempotent = true, timeLimit = "1m")
+    static byte[] shrink(DataFile file, int pixels) throws IOException {
+        BufferedImage image = ImageIO.read(file.path().toFile());
         if (image == null) throw new IOException("not an image");
         double scale = Math.min(1, (double) pixels / Math.max(image.getWidth(), image.getHeight()));
         int width = Math.max(1, (int) Math.round(scale * image.getWidth()));
@@ -22,15 +21,8 @@ class Thumbnails {
     }
 
     static Call<byte[]> callFor(File photo) {
-        byte[] bytes = {};
-        try {
-            if (photo.length() > 60_000_000) throw new IOException("more than 60 MB");
-            bytes = Files.readAllBytes(photo.toPath());
-        } catch (IOException e) {
-            ProgressLine.printAbove(System.out, photo + " is not read, and so counts as no image: " + e);
-        }
-        return ThumbnailsCalls.shrink(bytes, 256).named(photo.getName())
-                .timeLimit(Duration.ofMinutes(1)).retrying(RetryPolicy.upTo(3).except(IOException.class));
+        return ThumbnailsCalls.shrink(DataFile.of(photo.toPath()), 256).named(photo.getName())
+                .retrying(RetryPolicy.upTo(3).except(IOException.class));
     }
 
     public static void main(String[] arguments) throws IOException {

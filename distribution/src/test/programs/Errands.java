@@ -164,7 +164,7 @@ class Errands {
     int plainLoop(File[] photos, Path out) throws IOException {
         Files.createDirectories(out);
         for (File photo : photos) {
-            Files.write(out.resolve(photo.getName()), Thumbnails.shrink(Files.readAllBytes(photo.toPath()), 256));
+            Files.write(out.resolve(photo.getName()), Thumbnails.shrink(DataFile.of(photo.toPath()), 256));
         }
         return photos.length;
     }

@@ -3,6 +3,7 @@ package shop;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.ChannelSender;
+import dev.hypha.DataFile;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
@@ -65,6 +66,15 @@ public final class Shop {
             node.setting("blocks").ifPresent(_ -> node.closeAtEnd(() -> new CountDownLatch(1).await()));
             node.bind(Shop.class, new Shop(node.setting("greeting").orElse("hello")));
         }
+    }
+
+    public record Letter(DataFile text) {}
+
+    @DistributedFunction
+    public static Letter sign(Letter letter) throws IOException {
+        Path signed = TaskContext.current().folder().resolve("signed");
+        return new Letter(DataFile.of(
+                Files.writeString(signed, Files.readString(letter.text().path()) + VERSION)));
     }
 
     Shop(String greeting) {

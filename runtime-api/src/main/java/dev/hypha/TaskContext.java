@@ -2,6 +2,7 @@ package dev.hypha;
 
 import dev.hypha.spi.TaskBinding;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -168,6 +169,35 @@ public interface TaskContext {
     /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
     ///     support it
     default Process start(ProcessBuilder program) throws IOException {
+        throw new UnsupportedOperationException(getClass().getName() + " starts no programs; use ProcessBuilder.start");
+    }
+
+    /// Returns a folder that is empty when the attempt begins, and is deleted however it ends. A [DataFile] in it can
+    /// be the result.
+    ///
+    /// @return the same absolute path on each call
+    /// @throws IOException if it cannot be created
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default Path folder() throws IOException {
+        throw new UnsupportedOperationException(getClass().getName() + " has no folder; use Files.createTempDirectory");
+    }
+
+    /// Runs a program in the [#folder], with empty input, and waits for its end. It ends with this call, as one of
+    /// [#start] does. No shell reads the words.
+    ///
+    /// ```java
+    /// String text = Files.readString(task.run("tesseract", scan, "-").path());
+    /// ```
+    ///
+    /// @param command the program and its arguments: strings, numbers, paths, [DataFile]s, or collections of these
+    /// @return its standard output, which lasts as long as the folder
+    /// @throws ProgramFailedException if its exit code is not 0
+    /// @throws IOException if it cannot be started
+    /// @throws InterruptedException if the call is asked to stop
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default DataFile run(Object... command) throws IOException, InterruptedException {
         throw new UnsupportedOperationException(getClass().getName() + " starts no programs; use ProcessBuilder.start");
     }
 

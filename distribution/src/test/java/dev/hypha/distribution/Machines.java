@@ -89,6 +89,17 @@ final class Machines implements AutoCloseable {
         addRule("between_hosts drop");
     }
 
+    /// Kills all that users run on a host, as a restart of it would.
+    void killProcessesOf(String host) throws IOException {
+        processesOf(host).forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private List<ProcessHandle> processesOf(String host) throws IOException {
+        return Network.of(networkFile(host)).processes().stream()
+                .filter(each -> !Network.commandOf(each).matches("(sshd|sshd-session|slurmd|slurmstepd)[: ].*"))
+                .toList();
+    }
+
     /// Lets the user's machine reach all ports of the hosts.
     void openAllPorts() throws InterruptedException {
         addRule("allowed accept");
@@ -108,10 +119,7 @@ final class Machines implements AutoCloseable {
     List<String> processes() throws IOException {
         List<String> commands = new ArrayList<>();
         for (String host : hosts) {
-            Network.of(networkFile(host)).processes().stream()
-                    .map(Network::commandOf)
-                    .filter(command -> !command.matches("(sshd|sshd-session|slurmd|slurmstepd)[: ].*"))
-                    .forEach(command -> commands.add(host + ": " + command));
+            processesOf(host).forEach(each -> commands.add(host + ": " + Network.commandOf(each)));
         }
         return commands;
     }

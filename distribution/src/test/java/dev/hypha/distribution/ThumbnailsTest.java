@@ -52,7 +52,7 @@ class ThumbnailsTest extends RunFixture {
         String output = runOn("big-1,big-2", SAMPLE, "in", "out").endsWith(0);
 
         System.out.println(first.output() + "\n" + output);
-        assertHas(output, " remembered", "in/notes.txt: ", "not an image", "in/film.mp4 is not read", "2 threw");
+        assertHas(output, " remembered", "in/notes.txt: ", "not an image", "in/film.mp4: ", "2 threw");
         assertFalse(output.contains("sending") || output.contains("WARN"), output);
         run("--workers", 1, program("PlainLoop.java"), SAMPLE, "in", "plain").endsWith(0);
         for (String each : photos) {
@@ -82,7 +82,7 @@ class ThumbnailsTest extends RunFixture {
         List<String> photos = namesIn("in");
         Files.writeString(in.resolve("notes.txt"), "buy film");
         try (RandomAccessFile film = new RandomAccessFile(in.resolve("film.mp4").toFile(), "rw")) {
-            film.setLength(3_000_000_000L);
+            film.setLength(Trial.size(70, 3_000) * 1_000_000L);
         }
         return photos;
     }

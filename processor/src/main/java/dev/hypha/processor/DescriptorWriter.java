@@ -114,6 +114,12 @@ final class DescriptorWriter {
         if (function.options().hasPooledThreads() && process.isEmpty()) {
             options.add(".withPooledThreads()");
         }
+        if (function.signature().takesFiles()) {
+            options.add(".withFileArguments()");
+        }
+        if (function.signature().returnsFiles()) {
+            options.add(".withFileResult()");
+        }
         if (options.isEmpty() && process.isEmpty()) {
             return amounts.isEmpty() ? amounts : needs;
         }

@@ -118,20 +118,30 @@ final class FunctionChecker {
     private Optional<Signature> checkTypes(ExecutableElement method, Declaration declaration, CompileErrors problems) {
         TypeWalk walk = new TypeWalk(rules, problems, method);
         List<Parameter> parameters = new ArrayList<>();
+        boolean takesFiles = false;
         for (VariableElement each : method.getParameters()) {
             parameters.add(new Parameter(each, each.asType()));
             walk.start(each.asType(), "parameter '" + each.getSimpleName() + "' of " + method.getSimpleName(), each);
+            takesFiles |= walk.hasFiles();
         }
         Result result = result(method.getReturnType());
         if (!result.none()) {
             walk.start(result.type(), "the result of " + method.getSimpleName(), method);
+        }
+        boolean returnsFiles = !result.none() && walk.hasFiles();
+        if (declaration.nonBlocking() && (takesFiles || returnsFiles)) {
+            problems.report(
+                    method,
+                    "function " + method.getSimpleName() + " has a DataFile, and so waits for the disk; drop"
+                            + " nonBlocking = true");
         }
         declaration
                 .checkpoint()
                 .ifPresent(type -> walk.start(type, "the checkpoint of " + method.getSimpleName(), method));
         String text = rules.text().signature(parameters, result);
         return walk.writable()
-                ? Optional.of(new Signature(parameters, result, text, walk.applicationTypes()))
+                ? Optional.of(
+                        new Signature(parameters, result, text, walk.applicationTypes(), takesFiles, returnsFiles))
                 : Optional.empty();
     }
 

@@ -56,7 +56,11 @@ final class KnownTypes {
     private static final Set<String> CHECKED_VALUES =
             Set.of("java.lang.Number", "java.net.Inet4Address", "java.net.Inet6Address", "java.net.InetAddress");
 
+    /// A file as an argument or a result.
+    static final String DATA_FILE = "dev.hypha.DataFile";
+
     private static final Set<String> RUNTIME_TYPES = Set.of(
+            DATA_FILE,
             "dev.hypha.ChannelAddress",
             "dev.hypha.NodeId",
             "dev.hypha.Progress",
@@ -128,7 +132,9 @@ final class KnownTypes {
 
     /// Whether a class is one of these types, and a node cannot keep its values from being changed.
     static boolean isAlwaysMutable(String name) {
-        return MUTABLE_VALUES.contains(name) || (CONTAINERS.contains(name) && !VIEWED.contains(name));
+        return MUTABLE_VALUES.contains(name)
+                || name.equals(DATA_FILE)
+                || (CONTAINERS.contains(name) && !VIEWED.contains(name));
     }
 
     /// Whether a class is one of these types, and its values contain no other values.

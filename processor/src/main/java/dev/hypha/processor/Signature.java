@@ -11,7 +11,15 @@ import javax.lang.model.element.TypeElement;
 /// @param result the result
 /// @param text parameter types and result, in the form of [dev.hypha.spi.FunctionDescriptor#signature]
 /// @param applicationTypes the application's types in parameters and result, by their names on the wire
-record Signature(List<Parameter> parameters, Result result, String text, Map<String, TypeElement> applicationTypes) {
+/// @param takesFiles whether the arguments can contain a file
+/// @param returnsFiles whether the result can
+record Signature(
+        List<Parameter> parameters,
+        Result result,
+        String text,
+        Map<String, TypeElement> applicationTypes,
+        boolean takesFiles,
+        boolean returnsFiles) {
     Signature {
         parameters = List.copyOf(parameters);
         applicationTypes = Map.copyOf(applicationTypes);

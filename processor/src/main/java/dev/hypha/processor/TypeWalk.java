@@ -31,6 +31,7 @@ final class TypeWalk {
     private final Set<String> visited = new HashSet<>();
     private boolean writable = true;
     private boolean withinShared;
+    private boolean hasFiles;
 
     /// Whether the walk has left the signature for a listed type, whose type arguments are not known.
     private boolean withinListed;
@@ -50,7 +51,13 @@ final class TypeWalk {
     /// @param where the element at which to report errors
     void start(TypeMirror type, String site, Element where) {
         visited.clear();
+        hasFiles = false;
         step(type, TypePath.at(site), where);
+    }
+
+    /// Whether the type of the last [#start] can contain a file.
+    boolean hasFiles() {
+        return hasFiles;
     }
 
     /// Checks a type that an annotation lists.
@@ -138,6 +145,7 @@ final class TypeWalk {
             refuse(Refusal.MUTABLE_IN_SHARED, type, path, where);
             return;
         } else if (KnownTypes.isValue(name)) {
+            hasFiles |= name.equals(KnownTypes.DATA_FILE);
             return;
         }
         if (!rules.access().allows(element, function)) {

@@ -39,6 +39,12 @@ final class RefusalTest {
                     """,
                     "Shared[value][element] is shop.Functions.Cart, which cannot cross machines (it is within a Shared"),
             refusal(
+                    "@DistributedFunction static int price(dev.hypha.Shared<dev.hypha.DataFile> list) { return 0; }",
+                    "Shared[value] is dev.hypha.DataFile, which cannot cross machines (it is within a Shared"),
+            refusal(
+                    "@DistributedFunction(nonBlocking = true) static void read(List<dev.hypha.DataFile> lists) {}",
+                    "function read has a DataFile, and so waits for the disk; drop nonBlocking = true"),
+            refusal(
                     "@DistributedFunction static int price(dev.hypha.Shared<java.util.Date> day) { return 0; }",
                     "Shared[value] is java.util.Date, which cannot cross machines (it is within a Shared"),
             refusal(

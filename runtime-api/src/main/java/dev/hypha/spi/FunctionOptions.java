@@ -6,14 +6,18 @@ import java.util.Optional;
 /// How a function declares that its calls run. For generated code and runtimes. Immutable.
 public final class FunctionOptions {
     /// The options of a function that declares none.
-    public static final FunctionOptions DEFAULT = new FunctionOptions(Optional.empty(), false);
+    public static final FunctionOptions DEFAULT = new FunctionOptions(Optional.empty(), false, false, false);
 
     private final Optional<Duration> timeLimit;
     private final boolean pooled;
+    private final boolean fileArguments;
+    private final boolean fileResult;
 
-    private FunctionOptions(Optional<Duration> timeLimit, boolean pooled) {
+    private FunctionOptions(Optional<Duration> timeLimit, boolean pooled, boolean fileArguments, boolean fileResult) {
         this.timeLimit = timeLimit;
         this.pooled = pooled;
+        this.fileArguments = fileArguments;
+        this.fileResult = fileResult;
     }
 
     /// The same options with a time limit.
@@ -24,7 +28,7 @@ public final class FunctionOptions {
         if (!limit.isPositive()) {
             throw new IllegalArgumentException("a time limit must be positive, was " + limit);
         }
-        return new FunctionOptions(Optional.of(limit), pooled);
+        return new FunctionOptions(Optional.of(limit), pooled, fileArguments, fileResult);
     }
 
     /// How long each attempt may run.
@@ -38,7 +42,7 @@ public final class FunctionOptions {
     ///
     /// @return the new options
     public FunctionOptions withPooledThreads() {
-        return new FunctionOptions(timeLimit, true);
+        return new FunctionOptions(timeLimit, true, fileArguments, fileResult);
     }
 
     /// Whether calls reuse platform threads.
@@ -46,5 +50,40 @@ public final class FunctionOptions {
     /// @return false if each has a new virtual thread
     public boolean hasPooledThreads() {
         return pooled;
+    }
+
+    /// The same options, for a function whose arguments can contain a [dev.hypha.DataFile].
+    ///
+    /// @return the new options
+    public FunctionOptions withFileArguments() {
+        return new FunctionOptions(timeLimit, pooled, true, fileResult);
+    }
+
+    /// Whether the arguments can contain files.
+    ///
+    /// @return false if their types show none
+    public boolean hasFileArguments() {
+        return fileArguments;
+    }
+
+    /// The same options, for a function whose result can contain a [dev.hypha.DataFile].
+    ///
+    /// @return the new options
+    public FunctionOptions withFileResult() {
+        return new FunctionOptions(timeLimit, pooled, fileArguments, true);
+    }
+
+    /// Whether the result can contain files.
+    ///
+    /// @return false if its type shows none
+    public boolean hasFileResult() {
+        return fileResult;
+    }
+
+    /// Whether the arguments or the result can contain files.
+    ///
+    /// @return false for most functions
+    public boolean hasFiles() {
+        return fileArguments || fileResult;
     }
 }

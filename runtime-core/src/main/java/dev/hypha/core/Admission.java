@@ -180,7 +180,8 @@ final class Admission implements ExecutionHost.Admitter {
     /// Ends a call that waits to start, because this node does not start it.
     ///
     /// @return false if the call does not wait for that
-    boolean giveBack(Execution execution, Failure why) {
+    @Override
+    public boolean giveBack(Execution execution, Failure why) {
         Wait what = execution.state().waiting();
         if (what == Wait.KEY || !leave(execution, what)) {
             return false;

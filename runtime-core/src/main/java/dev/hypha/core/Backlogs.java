@@ -3,7 +3,6 @@ package dev.hypha.core;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.frames.CallKinds;
-import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.IdRing;
@@ -32,7 +31,6 @@ final class Backlogs {
     private static final long ADVANCED_BYTES_MAX = 16 << 20;
 
     private final Connection connection;
-    private final Callers direct;
 
     /// For each kind that the caller holds back, the call in the middle of its backlog.
     private final Map<Long, RemoteExecution> held = new LinkedHashMap<>();
@@ -40,10 +38,8 @@ final class Backlogs {
     private final List<RemoteExecution> advanced = new ArrayList<>();
     private int ticks;
 
-    /// @param direct the callers of a SPAWN that names none
-    Backlogs(Connection connection, Callers direct) {
+    Backlogs(Connection connection) {
         this.connection = connection;
-        this.direct = direct;
     }
 
     /// Called every tick.
@@ -84,7 +80,7 @@ final class Backlogs {
         // A call that waits for its key says nothing about others of its kind.
         waiting.stream()
                 .filter(each -> !each.state().waitsFor(Wait.KEY))
-                .collect(Collectors.groupingBy(this::kindOf))
+                .collect(Collectors.groupingBy(Backlogs::kindOf))
                 .forEach(this::hold);
         long returned = 0;
         for (RemoteExecution each : waiting) {
@@ -110,8 +106,7 @@ final class Backlogs {
         return !call.isStarted() && !call.hasEnded();
     }
 
-    @SuppressWarnings("ReferenceEquality") // named callers may be equal to the direct one
-    private long kindOf(RemoteExecution call) {
-        return CallKinds.of(call.function().id(), call.priority(), call.demands(), call.callers() != direct);
+    private static long kindOf(RemoteExecution call) {
+        return CallKinds.of(call.function().id(), call.priority(), call.demands(), call.isNested());
     }
 }

@@ -62,9 +62,19 @@ final class Balancing {
         add(spawned, idOf(link), isFull);
     }
 
+    /// Records that the files of a call have arrived. If it still waits, it moves after the calls that have none yet.
+    void mayMoveAgain(SpawnedCall<?> spawned) {
+        @Nullable NodeId at = placeOf(spawned);
+        if (at != null && spawned.waitsInQueue()) {
+            add(spawned, at, false);
+        }
+    }
+
     private void add(SpawnedCall<?> spawned, NodeId at, boolean isFull) {
         Call<?> call = spawned.call();
-        if (isBound(spawned) || !(isFull || isChosenByLoad(call.placement().strategy()))) {
+        if (isBound(spawned)
+                || spawned.dispatcher.files().keepInPlace(spawned)
+                || !(isFull || isChosenByLoad(call.placement().strategy()))) {
             return;
         }
         spawned.extras().enterBalancing();

@@ -1,8 +1,10 @@
 package dev.hypha.core;
 
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.channels.ChannelInlets;
 import dev.hypha.core.internal.frames.AvoidedFrame;
+import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
@@ -42,8 +44,10 @@ final class CalleeSession implements FrameHandler {
     private final Connection connection;
     private final ManagedConnection managed;
     private final Backlogs backlogs;
+    private final Callers direct;
 
     final StartConsent consent;
+    final FileWire<FileCarrier.CalleeEnd> files;
 
     private final ChannelInlets inlets;
     private final OrphanedCalls orphans;
@@ -72,7 +76,9 @@ final class CalleeSession implements FrameHandler {
         CallersTable callers = new CallersTable(connection.peer().identity());
         this.consent = new StartConsent(this, executions.queue());
         this.managed = ManagedConnection.of(connection);
-        this.backlogs = new Backlogs(connection, callers.direct());
+        this.direct = callers.direct();
+        this.backlogs = new Backlogs(connection);
+        this.files = new FileWire<>(connection, wire -> node.files().carrier().calleeEnd(wire));
         this.inlets = new ChannelInlets(executions.host().channels(), connection, callers);
         this.orphans = new OrphanedCalls(node, executions, voting, connection.peer());
         if (!knows(Features.STRANGERS)) {
@@ -101,6 +107,12 @@ final class CalleeSession implements FrameHandler {
         return (connection.peer().features() & feature) != 0;
     }
 
+    /// Whether a SPAWN has named no callers, as that of a call of the program.
+    @SuppressWarnings("ReferenceEquality") // named callers may be equal to the direct one
+    boolean isDirect(Callers callers) {
+        return callers == direct;
+    }
+
     @Override
     public void onFrame(IncomingFrame frame) {
         switch (frame.type()) {
@@ -113,6 +125,7 @@ final class CalleeSession implements FrameHandler {
             case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
+            case FrameType.FILE -> files.onFrame(frame);
             case FrameType.CHANNEL_OPEN, FrameType.CHANNEL_DATA, FrameType.CHANNEL_CLOSE -> inlets.onFrame(frame);
             default -> throw new WireException("HYP-WIRE-001 a caller must not send frames of type " + frame.type());
         }
@@ -346,6 +359,7 @@ final class CalleeSession implements FrameHandler {
             ErrorGuard.untilMemory(sentFailures::warn);
         }
         leaveCalls();
+        files.onClosed();
         voting.leftBy(connection);
     }
 

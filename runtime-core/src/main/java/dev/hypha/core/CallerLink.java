@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.channels.ChannelLink;
 import dev.hypha.core.internal.channels.ChannelOutlets;
 import dev.hypha.core.internal.frames.ControlFlags;
@@ -38,6 +39,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private final OutgoingCalls outgoing;
     private final InterimReports reports;
     private final LinkBreak interruption;
+    private final FileWire<FileCarrier.End> files;
     private final ChannelOutlets outlets = new ChannelOutlets();
 
     private volatile boolean draining;
@@ -72,6 +74,11 @@ final class CallerLink implements ChannelLink, FrameHandler {
         this.outgoing = new OutgoingCalls(routing, this);
         this.reports = new InterimReports(routing, this, outgoing.calls());
         this.interruption = new LinkBreak(node, connection, true, routing.destinations()::changed);
+        this.files = new FileWire<>(
+                connection,
+                wire -> node.files()
+                        .carrier()
+                        .callerEnd(wire, task -> routing.files().findAt(this, task)));
     }
 
     LinkBreak interruption() {
@@ -224,6 +231,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
                     routing.destinations().changed();
                 }
             }
+            case FrameType.FILE -> files.onFrame(frame);
             case FrameType.ROOM -> onRoom(frame);
             case FrameType.CHANNEL_CREDIT, FrameType.CHANNEL_CLOSE -> outlets.onFrame(frame);
             default -> throw new WireException("HYP-WIRE-001 a callee must not send frames of type " + frame.type());
@@ -320,6 +328,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
         routing.balancing().closed(this);
         owner.closed(this);
         outlets.onClosed(reason);
+        files.onClosed();
         ErrorGuard.untilMemory(() -> outgoing.onClosed(reason));
     }
 

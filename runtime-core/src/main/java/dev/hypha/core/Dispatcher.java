@@ -50,6 +50,10 @@ final class Dispatcher {
         return attempts;
     }
 
+    CallsWithFiles files() {
+        return routing.files();
+    }
+
     OpenCalls open() {
         return open;
     }
@@ -113,6 +117,9 @@ final class Dispatcher {
         } catch (RuntimeException e) {
             call.fail(OutcomeFrame.unencodable(
                     "the state that " + call.call().function().name() + " is to go on from", e));
+            return;
+        }
+        if (CallsWithFiles.has(call) && !files().begin(call)) {
             return;
         }
         @Nullable Execution parent = call.parentExecution();

@@ -23,6 +23,7 @@ final class Endings {
     /// @param failure null if the value is its result
     /// @return the name of the outcome in recordings
     static String end(Execution call, @Nullable Object value, @Nullable Failure failure) {
+        deleteFiles(call);
         String outcome =
                 call.state().end() ? CallRecorder.outcome(report(call, value, failure)) : CallRecorder.ABANDONED;
         if (call.isStarted()) {
@@ -39,7 +40,10 @@ final class Endings {
             free(call, CalleeState.ENTRY | CalleeState.SLOT);
             @Nullable Family members = call.familyOrNull();
             if (members != null) {
-                Thread.startVirtualThread(members::end); // it may have to wait for room in a connection
+                Thread.startVirtualThread(() -> {
+                    members.end(); // it may have to wait for room in a connection
+                    members.deleteFiles();
+                });
             }
             call.host.load().abandoned(call);
         }
@@ -51,6 +55,14 @@ final class Endings {
         call.state().end();
         ErrorGuard.untilMemory(() -> report(call, null, Invocation.failureOf(call, thrown)));
         free(call, CalleeState.ENTRY | ROOM);
+        deleteFiles(call);
+    }
+
+    private static void deleteFiles(Execution call) {
+        @Nullable Family members = call.familyOrNull();
+        if (members != null) {
+            ErrorGuard.untilMemory(members::deleteFiles);
+        }
     }
 
     /// Tells the caller, and the calls that wait for the key. The memory of a large call goes with its outcome.

@@ -4,13 +4,16 @@ import dev.hypha.Cancellation;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.ChannelSender;
+import dev.hypha.DataFile;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.bridge.InterruptibleCall;
+import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.RunningCall;
 import dev.hypha.core.internal.channels.ChannelEnd;
@@ -41,6 +44,7 @@ import dev.hypha.spi.internal.ErrorGuard;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -189,6 +193,14 @@ abstract class Execution
     boolean isLocal() {
         return false;
     }
+
+    /// Whether a running call may wait for this one, on whichever node.
+    abstract boolean isNested();
+
+    /// The end of the connection over which its files travel.
+    ///
+    /// @throws CallRefusedException if this node or the caller cannot carry files
+    abstract FileCarrier.CalleeEnd fileEnd();
 
     /// Whether the connection to the caller has ended.
     boolean hasLostCaller() {
@@ -385,6 +397,9 @@ abstract class Execution
         if (deadlineNanos() != 0) {
             made.dueIn(deadlineNanos() - System.nanoTime());
         }
+        if (hasFiles()) {
+            made.waitFor(files());
+        }
         return made;
     }
 
@@ -437,6 +452,16 @@ abstract class Execution
             family = members;
             return members;
         }
+    }
+
+    /// Whether the arguments or the result can contain files.
+    final boolean hasFiles() {
+        return function().declaredOptions().hasFiles();
+    }
+
+    /// The files of this attempt, created on first use.
+    final AttemptFiles files() {
+        return family().files(this);
     }
 
     /// The children and listeners of this execution, or null if there are none.
@@ -562,6 +587,16 @@ abstract class Execution
     @Override
     public final Process start(ProcessBuilder program) throws IOException {
         return host.programs().start(this, program);
+    }
+
+    @Override
+    public final Path folder() throws IOException {
+        return files().folder().work();
+    }
+
+    @Override
+    public final DataFile run(Object... command) throws IOException, InterruptedException {
+        return files().folder().run(this, command);
     }
 
     @Override

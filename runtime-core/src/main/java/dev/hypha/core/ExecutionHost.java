@@ -26,6 +26,8 @@ record ExecutionHost(
 
         void withdraw(Execution call);
 
+        boolean giveBack(Execution call, Failure why);
+
         void lendSlot(Execution call);
 
         void takeSlotBack(Execution call);

@@ -34,6 +34,7 @@ final class Family {
     private volatile @Nullable Callers callers;
     private volatile @Nullable TaskLog log;
     private volatile @Nullable TaskLocks locks;
+    private volatile @Nullable AttemptFiles files;
 
     /// The thread to which the call has handed its work, if it has.
     volatile @Nullable Supplier<Optional<Thread>> worker;
@@ -65,6 +66,24 @@ final class Family {
             locks = existing;
         }
         return existing;
+    }
+
+    /// The files of the call, created on first use.
+    synchronized AttemptFiles files(Execution owner) {
+        @Nullable AttemptFiles existing = files;
+        if (existing == null) {
+            existing = new AttemptFiles(owner);
+            files = existing;
+        }
+        return existing;
+    }
+
+    /// Deletes them. That comes after [#end], as the result may be among them.
+    void deleteFiles() {
+        @Nullable AttemptFiles existing = files;
+        if (existing != null) {
+            existing.close();
+        }
     }
 
     /// The last log lines of the call, created on first use.

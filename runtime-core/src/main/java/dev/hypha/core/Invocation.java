@@ -59,13 +59,23 @@ final class Invocation {
             return Endings.end(call, null, Stops.failure(call, false));
         }
         if (!(returned instanceof Thrown(Throwable thrown))) {
-            return Endings.end(call, returned, null);
+            return call.hasFiles() ? endAfterFiles(call, returned) : Endings.end(call, returned, null);
         }
         if (call.isInline()) { // the codec may have to generate code for the fields of the exception
             Thread.startVirtualThread(() -> ErrorGuard.untilMemory(() -> endWith(call, thrown)));
             return CallRecorder.THREW;
         }
         return endWith(call, thrown);
+    }
+
+    private static String endAfterFiles(Execution call, @Nullable Object result) {
+        @Nullable Object sent;
+        try {
+            sent = call.files().deliver(result);
+        } catch (CallRefusedException e) {
+            return endWith(call, e);
+        }
+        return Endings.end(call, sent, null);
     }
 
     /// Whether the function has returned a value, and not thrown.
@@ -144,7 +154,8 @@ final class Invocation {
     }
 
     private static @Nullable Object invokeFunction(Execution call) throws Throwable {
-        Object arguments = call.takeArguments(); // first, because this frees their buffer
+        // First, because this frees their buffer.
+        Object arguments = call.hasFiles() ? call.files().inputs.open() : call.takeArguments();
         FunctionDescriptor<?, ?> function = call.function();
         @Nullable Object bound = call.unit.functions().receiverOf(function);
         @Nullable FunctionInterceptor interceptor = call.unit.functions().interceptor();

@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.caller.CallerState;
@@ -241,6 +242,16 @@ final class LocalExecution extends Execution {
     @Nullable
     Execution parentHere() {
         return spawned.parentExecution();
+    }
+
+    @Override
+    boolean isNested() {
+        return parentHere() != null;
+    }
+
+    @Override
+    FileCarrier.CalleeEnd fileEnd() {
+        return host.node().files().ownEnd(spawned.dispatcher.files()::findHere);
     }
 
     @Override

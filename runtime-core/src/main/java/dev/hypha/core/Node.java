@@ -25,6 +25,7 @@ import dev.hypha.core.internal.support.Timers;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.RuntimeEvent;
+import dev.hypha.spi.internal.DataFiles;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.FrameHandler;
@@ -248,6 +249,9 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public TaskId detach(Call<?> call) {
+        if (call.function().declaredOptions().hasFiles()) {
+            throw new IllegalArgumentException(DataFiles.refusalOfLasting("a detached call"));
+        }
         SpawnedCall<?> spawned = newCall(call, true);
         parts.dispatcher().spawn(spawned, TimeLimit.NONE);
         return spawned.id();
@@ -454,6 +458,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         ending.accept(spec.transport());
         base.services().stop();
         parts.executions().host().programs().close();
+        base.files().close();
         parts.executions().host().pools().close();
         base.timers().close();
         parts.executions().processors().close();

@@ -5,6 +5,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.codec.ForyCodec;
+import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.code.Agreements;
 import dev.hypha.core.internal.code.BoundFunctions;
@@ -42,6 +43,7 @@ final class NodeBase {
     private final Guard guard;
     private final Gossip gossip = new Gossip();
     private final NodeServices services;
+    private final NodeFiles files;
     private final NodeStatus status = new NodeStatus();
     private volatile TaskCheckpointSink checkpointSink = TaskCheckpointSink.NONE;
     private volatile List<String> logContextKeys = List.of();
@@ -79,6 +81,7 @@ final class NodeBase {
         this.timers = new Timers(identity.id().name());
         this.guard = new Guard(identity.id(), facts, functions.size(), events, spec.authorizer());
         this.services = new NodeServices(this, bridge);
+        this.files = new NodeFiles(identity.id(), values, () -> services.find(FileCarrier.SERVICE));
     }
 
     // ---- the identity of the node
@@ -102,6 +105,10 @@ final class NodeBase {
 
     Optional<Instant> certificateExpiry() {
         return spec.observation().certificateExpiry().get();
+    }
+
+    NodeFiles files() {
+        return files;
     }
 
     NodeStatus status() {

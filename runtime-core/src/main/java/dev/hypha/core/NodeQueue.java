@@ -111,7 +111,7 @@ final class NodeQueue implements ExecutionHost.Grants {
     // ---- before a call begins
 
     Entry enter(Execution call) {
-        if (call.demands().resources().isEmpty() && isReady(call)) {
+        if (call.demands().resources().isEmpty() && isReady(call) && !call.hasFiles()) {
             if (call.ungated) {
                 return Entry.RUN;
             }

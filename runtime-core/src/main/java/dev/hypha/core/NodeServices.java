@@ -126,6 +126,11 @@ public final class NodeServices {
                                         + "', but its artifact is not on the class path; add dev.hypha:" + name));
     }
 
+    /// Returns a service if its artifact is there, and starts it if necessary.
+    Optional<NodeService> find(String name) {
+        return find(name.hashCode());
+    }
+
     private Optional<NodeService> find(long id) {
         @Nullable NodeService known = byId.get(id);
         return known != null ? Optional.of(known) : start(id);

@@ -7,7 +7,9 @@ import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.spi.WireReader;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,15 @@ record Relay(Execution task) implements RelayedCall {
     public void isAt(List<StackTraceElement> stack) {
         task.family().relayedStack = stack;
         Optional.ofNullable(AttemptLimit.of(task)).ifPresent(limit -> limit.wasAt(stack));
+    }
+
+    @Override
+    public Optional<Path> folder() {
+        try {
+            return Optional.of(task.files().folder().top());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.callee.CallMemory;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
@@ -414,6 +415,16 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     @Override
     LogEntries logEntries() {
         return options.logEntries();
+    }
+
+    @Override
+    boolean isNested() {
+        return !session.isDirect(options.callers());
+    }
+
+    @Override
+    FileCarrier.CalleeEnd fileEnd() {
+        return session.files.end();
     }
 
     CalleeSession session() {

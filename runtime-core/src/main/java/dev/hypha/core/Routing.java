@@ -12,7 +12,8 @@ record Routing(
         Balancing balancing,
         Detours detours,
         Witnesses witnesses,
-        UndecidedCalls undecided) {
+        UndecidedCalls undecided,
+        CallsWithFiles files) {
 
     /// @param candidates creates the destinations from the present connections
     /// @param links all links, as calls also wait on one that a renewal has replaced
@@ -29,6 +30,7 @@ record Routing(
                 balancing,
                 new Detours(destinations, balancing, links),
                 witnesses,
-                new UndecidedCalls(node, destinations, witnesses));
+                new UndecidedCalls(node, destinations, witnesses),
+                new CallsWithFiles());
     }
 }

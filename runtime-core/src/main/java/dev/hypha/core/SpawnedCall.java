@@ -232,7 +232,11 @@ sealed class SpawnedCall<R> extends ChildCall<R>
 
     // ---- events that end the call
 
-    void succeed(@Nullable Object value) {
+    void succeed(@Nullable Object sent) {
+        @Nullable
+        Object value = call().function().declaredOptions().hasFileResult()
+                ? dispatcher.files().claim(this, sent)
+                : sent;
         long before = apply(Event.END, null);
         if (before != CallerState.REFUSED && !CallerState.hasEnded(before)) {
             publish(value);
@@ -305,6 +309,9 @@ sealed class SpawnedCall<R> extends ChildCall<R>
             parent.family().children().remove(this);
         }
         SpawnArguments.release(this);
+        if (CallsWithFiles.has(this)) {
+            dispatcher.files().end(this);
+        }
         @Nullable SpawnExtras more = extras;
         if (more != null) {
             dispatcher.pending().remove(this);

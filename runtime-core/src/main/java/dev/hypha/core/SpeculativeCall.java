@@ -101,10 +101,14 @@ final class SpeculativeCall<R> extends SpeculativeHandle<R> {
         second.extras().search().directTo(idle);
         Optional.ofNullable(known.checkpoint()).ifPresent(second.extras()::checkpointed);
         prepare(second, new CopyListener());
-        if (SpawnArguments.copy(original, second) && addCopy(second)) {
+        if (SpawnArguments.copy(original, second)
+                && (!CallsWithFiles.has(original) || dispatcher.files().copy(original, second))
+                && addCopy(second)) {
             copy = second;
             dispatcher.start(second, TimeLimit.until(known.deadlineNanos()));
             copySpawned();
+        } else {
+            dispatcher.files().end(second);
         }
     }
 

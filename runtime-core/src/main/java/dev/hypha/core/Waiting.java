@@ -35,6 +35,7 @@ final class Waiting {
     private String inQueue(Execution execution, Obstacle obstacle) {
         return switch (obstacle) {
             case NOT_READY -> "it waits until the application of its node has started";
+            case FILES -> execution.files().inputs.describeWait();
             case CONSENT -> "its turn has come, and it waits until its caller has taken note that it starts";
             case RESOURCES -> "it waits for resources: " + resources(execution);
             case FUNCTION_LIMIT ->

@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.Demands;
@@ -119,6 +120,16 @@ final class TestOwner extends Execution {
     @Override
     Demands demands() {
         return Demands.NONE;
+    }
+
+    @Override
+    boolean isNested() {
+        return false;
+    }
+
+    @Override
+    FileCarrier.CalleeEnd fileEnd() {
+        throw new UnsupportedOperationException("it has no files");
     }
 
     @Override

@@ -72,6 +72,9 @@ public final class Features {
     /// A worker that dials repeats its requests for votes, and then says that it is no stranger.
     public static final long STRANGERS = 1 << 22;
 
+    /// Both sides may send FILE.
+    public static final long FILES = 1 << 23;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -95,6 +98,7 @@ public final class Features {
             | EDGE_EXCHANGE
             | RESUMPTION
             | STRANGERS
+            | FILES
             | GRAPH_FINGERPRINTS;
 
     private Features() {}

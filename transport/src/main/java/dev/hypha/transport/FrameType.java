@@ -81,5 +81,8 @@ public final class FrameType {
     /// How many calls wait at the caller for room at the callee.
     public static final byte UNSENT = 51;
 
+    /// A message about the files of calls, in either direction.
+    public static final byte FILE = 52;
+
     private FrameType() {}
 }

@@ -1,5 +1,6 @@
 package dev.hypha.codec;
 
+import dev.hypha.DataFile;
 import dev.hypha.Shared;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -38,6 +39,7 @@ final class OwnSerializers {
         resolver.registerInternalSerializer(BigInteger.class, new BigIntegerSerializer(config));
         resolver.registerInternalSerializer(BigDecimal.class, new BigDecimalSerializer(config));
         fory.registerSerializer(Shared.class, new SharedSerializer(config));
+        fory.registerSerializer(DataFile.class, new DataFileSerializer(config));
         registerComparator(resolver, config, ComparatorSerializer.IGNORING_CASE);
         registerComparator(resolver, config, ComparatorSerializer.REVERSED);
     }

@@ -1,6 +1,7 @@
 package dev.hypha.codec;
 
 import dev.hypha.ChannelAddress;
+import dev.hypha.DataFile;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.Shared;
@@ -29,6 +30,7 @@ final class TypeTable {
     /// The runtime's own types whose values applications can send.
     static final List<Class<?>> RUNTIME_TYPES = List.of(
             ChannelAddress.class,
+            DataFile.class,
             NodeId.class,
             Progress.class,
             Shared.class,

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /// A cluster whose workers have one slot and a folder each.
 record Nodes(TestCluster cluster, Path folder) implements AutoCloseable {
@@ -83,14 +82,10 @@ record Nodes(TestCluster cluster, Path folder) implements AutoCloseable {
                 .getOrDefault("", 0L);
     }
 
-    List<Path> blobs(String node) throws IOException {
-        if (!Files.exists(folder.resolve(node))) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.walk(folder.resolve(node))) {
-            return files.filter(each -> Files.isRegularFile(each) && !each.endsWith("lock"))
-                    .toList();
-        }
+    List<Path> blobs(String node) {
+        return FileListing.below(folder.resolve(node))
+                .filter(each -> !each.endsWith("lock"))
+                .toList();
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.hypha.durable;
 
+import dev.hypha.DataFile;
 import dev.hypha.Shared;
 import dev.hypha.annotations.DistributedFunction;
+import java.nio.file.Path;
 import java.time.Month;
 import java.util.Collections;
 import java.util.List;
@@ -39,6 +41,11 @@ public final class Scripts {
     @DistributedFunction(name = "test.sharing")
     static List<Shared<String>> sharing(List<Shared<String>> given) {
         return List.of(new Shared<>("key"));
+    }
+
+    @DistributedFunction(name = "test.report")
+    static DataFile report() {
+        return DataFile.of(Path.of("report"));
     }
 
     @DistributedFunction(name = "test.repeatable", idempotent = true, checkpoint = Position.class)

@@ -4,10 +4,13 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.DataFile;
+import dev.hypha.DistributedRuntime;
 import dev.hypha.blobs.Share;
 import dev.hypha.blobs.Sharing;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,6 +47,20 @@ class ContentTest {
                         Sharing.of(nodes.cluster().client()).put(new Shop.Tariff(Map.of("tea", 5L)))) {
             nodes.activate("1");
             assertEquals(5, nodes.run(ShopCalls.priceInPool(tariff.ref()).in("shop")));
+        }
+    }
+
+    @Test
+    void aFunctionOfAUnitGetsAndReturnsFiles() throws Exception {
+        try (Nodes nodes = Nodes.start(1, folder)) {
+            nodes.activate("1");
+            Shop.Letter letter = new Shop.Letter(DataFile.of(Files.writeString(folder.resolve("letter"), "yours, ")));
+            for (DistributedRuntime caller :
+                    List.of(nodes.cluster().client(), nodes.cluster().runtime("node-1"))) {
+                Shop.Letter signed =
+                        caller.spawn(ShopCalls.sign(letter).in("shop")).join();
+                assertEquals("yours, 1", Files.readString(signed.text().path()));
+            }
         }
     }
 

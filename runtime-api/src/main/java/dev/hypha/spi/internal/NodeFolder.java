@@ -1,5 +1,6 @@
 package dev.hypha.spi.internal;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -34,13 +35,23 @@ public final class NodeFolder {
     ///
     /// @param prefix such as `hypha-blobs-`
     public static NodeFolder create(Path parent, String prefix) throws IOException {
+        if (!Files.isDirectory(parent)) {
+            Files.createDirectories(parent);
+        }
+        deleteLeft(parent, prefix);
+        return createOnly(parent, prefix);
+    }
+
+    static void deleteLeft(Path parent, String prefix) throws IOException {
         synchronized (OWN) {
-            if (!Files.isDirectory(parent)) {
-                Files.createDirectories(parent);
-            }
             try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, each -> isTemporary(each, prefix))) {
                 others.forEach(NodeFolder::deleteIfLeft);
             }
+        }
+    }
+
+    static NodeFolder createOnly(Path parent, String prefix) throws IOException {
+        synchronized (OWN) {
             Path path = Files.createTempDirectory(parent, prefix);
             Path first = path.resolve(LOCK + ".new"); // no other process may find it before it is locked
             FileChannel lock = FileChannel.open(first, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -98,6 +109,10 @@ public final class NodeFolder {
     private static void deleteTree(Path top, List<IOException> failures) {
         try {
             if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
+                if (!(Files.isReadable(top) && Files.isWritable(top) && Files.isExecutable(top))) {
+                    File folder = top.toFile(); // a program may unpack folders with any mode
+                    var _ = folder.setReadable(true) && folder.setWritable(true) && folder.setExecutable(true);
+                }
                 try (DirectoryStream<Path> files = Files.newDirectoryStream(top)) {
                     files.forEach(each -> deleteTree(each, failures));
                 }

@@ -65,7 +65,7 @@ class ArchitectureTest {
             processes.internal.node: cli processes-console
 
             # `hypha run` names files by the same hash. Its temporary units are no API.
-            blobs.internal.transfer.Digest: cli
+            spi.internal.Digest: cli
             units.internal: cli
 
             # The engine of queries reads tables of state through the library, which nodes without an engine have too.

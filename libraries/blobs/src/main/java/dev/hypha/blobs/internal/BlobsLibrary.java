@@ -20,11 +20,16 @@ public final class BlobsLibrary implements Library {
             "blobs.folder",
             Kind.PATH,
             "",
-            "Where the node stores shared values; by default a temporary folder on a disk.");
+            "Where the node stores shared values and the files of calls; by default a temporary folder on a disk.");
     static final DeclaredKey DISK_BYTES = new DeclaredKey(
             "blobs.disk-bytes", Kind.SIZE, "10000000000", "How much all shared values may take on this node.");
     static final DeclaredKey CLIENT_BYTES =
             new DeclaredKey("blobs.client-bytes", Kind.SIZE, "5000000000", "How much this worker keeps for one owner.");
+    static final DeclaredKey FILE_BYTES = new DeclaredKey(
+            "blobs.file-bytes",
+            Kind.SIZE,
+            "",
+            "How much the files in the arguments of calls may take on this node; by default half of the free disk.");
     static final DeclaredKey GRACE = new DeclaredKey(
             "blobs.grace", Kind.DURATION, "10m", "How long the values that this node shares outlive it.");
 
@@ -38,6 +43,8 @@ public final class BlobsLibrary implements Library {
             "hypha.blobs.loads", "{value}", "Shared values that this node has decoded or mapped.");
     static final DeclaredMetric DAMAGED = DeclaredMetric.counter(
             "hypha.blobs.damaged", "{value}", "Copies on this node whose bytes had changed, and that it has dropped.");
+    static final DeclaredMetric FILES_RECEIVED = DeclaredMetric.counter(
+            "hypha.blobs.files.received", "By", "Bytes of files in arguments and results that this node has received.");
 
     /// For [java.util.ServiceLoader].
     public BlobsLibrary() {}
@@ -49,14 +56,14 @@ public final class BlobsLibrary implements Library {
 
     @Override
     public List<DeclaredKey> keys() {
-        return List.of(FOLDER, DISK_BYTES, CLIENT_BYTES, GRACE);
+        return List.of(FOLDER, DISK_BYTES, CLIENT_BYTES, FILE_BYTES, GRACE);
     }
 
     @Override
     public Map<String, String> check(Section section) {
         Map<String, String> values = section.values();
-        Stream.of(DISK_BYTES, CLIENT_BYTES)
-                .filter(key -> Long.parseLong(values.get(key.text())) < 0)
+        Stream.of(DISK_BYTES, CLIENT_BYTES, FILE_BYTES)
+                .filter(key -> Long.parseLong(values.getOrDefault(key.text(), "0")) < 0)
                 .forEach(key -> section.refuseValue(key, "at least 0"));
         Duration grace = Duration.parse(values.get(GRACE.text()));
         if (grace.compareTo(Duration.ofSeconds(1)) < 0 || grace.compareTo(Duration.ofDays(1)) > 0) {
@@ -67,7 +74,7 @@ public final class BlobsLibrary implements Library {
 
     @Override
     public List<DeclaredMetric> metrics() {
-        return List.of(STORED, COPIES, RECEIVED, LOADS, DAMAGED);
+        return List.of(STORED, COPIES, RECEIVED, LOADS, DAMAGED, FILES_RECEIVED);
     }
 
     @Override

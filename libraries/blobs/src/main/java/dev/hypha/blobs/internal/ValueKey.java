@@ -3,7 +3,7 @@ package dev.hypha.blobs.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.SharedValueException;
-import dev.hypha.blobs.internal.transfer.Digest;
+import dev.hypha.spi.internal.Digest;
 import java.nio.ByteBuffer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package dev.hypha.units.internal;
 
-import dev.hypha.blobs.internal.transfer.Digest;
+import dev.hypha.spi.internal.Digest;
 import java.util.regex.Pattern;
 
 /// The identity of a file.

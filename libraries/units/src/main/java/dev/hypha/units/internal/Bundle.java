@@ -1,7 +1,7 @@
 package dev.hypha.units.internal;
 
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.Digest;
 import dev.hypha.units.UnitException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

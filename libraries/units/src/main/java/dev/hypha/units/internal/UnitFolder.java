@@ -2,9 +2,9 @@ package dev.hypha.units.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.Digest;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.units.UnitException;

@@ -6,6 +6,7 @@ import dev.hypha.codec.CatalogueSet;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,10 @@ public interface RelayedCall {
 
     /// Records where the function is, for operators and for the failure at its time limit.
     void isAt(List<StackTraceElement> stack);
+
+    /// The top of the call's `TaskFolder`, which that process may create, and this one deletes.
+    /// Empty if the node cannot write to its temporary folder, which most calls do not need.
+    Optional<Path> folder();
 
     /// The encoded checkpoint of an earlier attempt.
     Optional<ByteBuffer> restored();

@@ -43,6 +43,7 @@ public final class Scope<R> implements JoinScope<R> {
     private final ScopeInputs waitingInputs;
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
+    private final ResultFolders files = new ResultFolders();
     private Spawner<R> spawning;
     private TimeLimit limit = TimeLimit.NONE;
     private boolean awaitsFunctions = true;
@@ -92,7 +93,7 @@ public final class Scope<R> implements JoinScope<R> {
 
     private <T> JoinHandle<R> spawnNow(Call<R> call, T input, ScopeCalls<R>.Batch<T> batch) {
         @Nullable RememberedResults known = results;
-        Handle<R> handle = known == null ? spawning.spawn(call, limit, rate) : findOrSpawn(call, known);
+        Handle<R> handle = known == null ? start(call) : findOrSpawn(call, known);
         batch.add(input, handle);
         return handle;
     }
@@ -100,12 +101,20 @@ public final class Scope<R> implements JoinScope<R> {
     private Handle<R> findOrSpawn(Call<R> call, RememberedResults known) {
         RememberedResults.@Nullable Key key = known.keyOf(call).orElse(null);
         if (key == null) {
-            return spawning.spawn(call, limit, rate);
+            return start(call);
         }
         var earlier = known.find(key, call);
-        return earlier.isPresent()
-                ? new RememberedHandle<>(call, key.call(), earlier.get().value())
-                : new StoringHandle<>(spawning.spawn(call, limit, rate), result -> known.add(key, call, result));
+        if (earlier.isPresent()) {
+            return new RememberedHandle<>(call, key.call(), earlier.get().value());
+        }
+        Handle<R> spawned = start(call);
+        return key.hasChangedFile() ? spawned : new StoringHandle<>(spawned, result -> known.add(key, call, result));
+    }
+
+    private Handle<R> start(Call<R> call) {
+        return call.function().declaredOptions().hasFileResult()
+                ? ScopedValue.where(ResultFolders.OF_SCOPE, files).call(() -> spawning.spawn(call, limit, rate))
+                : spawning.spawn(call, limit, rate);
     }
 
     @Override
@@ -368,5 +377,6 @@ public final class Scope<R> implements JoinScope<R> {
         calls.cancel();
         calls.awaitEnd(awaitsFunctions);
         Optional.ofNullable(results).ifPresent(RememberedResults::close);
+        files.close();
     }
 }

@@ -8,6 +8,7 @@ import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import dev.hypha.spi.internal.DataFiles;
 import dev.hypha.spi.internal.Launcher;
 import dev.hypha.spi.internal.NodeLog;
 import java.lang.reflect.Field;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -43,6 +45,7 @@ public final class RememberedResults {
     private final EarlierResults earlier;
     private final ResultWriter writer;
     private final Map<CallKey, Integer> occurrences = new ConcurrentHashMap<>();
+    private final FileDigests digests = new FileDigests();
     private final LongAdder found = new LongAdder();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -53,8 +56,10 @@ public final class RememberedResults {
         private final CallKey call;
         private final Fingerprint fingerprint;
         private final boolean isOfOtherScope;
+        private final ArgumentFiles files;
 
-        private Key(CallKey call, Fingerprint fingerprint, boolean isOfOtherScope) {
+        private Key(CallKey call, Fingerprint fingerprint, boolean isOfOtherScope, ArgumentFiles files) {
+            this.files = files;
             this.isOfOtherScope = isOfOtherScope;
             this.call = call;
             this.fingerprint = fingerprint;
@@ -62,6 +67,15 @@ public final class RememberedResults {
 
         public CallKey call() {
             return call;
+        }
+
+        /// Whether a file of the arguments is no longer the one that was hashed.
+        public boolean hasChangedFile() {
+            return files.hasChanged();
+        }
+
+        private ResultKey ofResult() {
+            return new ResultKey(call, fingerprint.hash());
         }
     }
 
@@ -92,8 +106,9 @@ public final class RememberedResults {
                             + " that remembers may run a call twice; declare it with @DistributedFunction(idempotent = true),"
                             + " or spawn it in another scope");
         }
+        ArgumentFiles files = new ArgumentFiles(digests);
         try {
-            CallKey key = CallKey.of(call, call.function(), codecs.apply(call));
+            CallKey key = withFiles(call, files, () -> CallKey.of(call, call.function(), codecs.apply(call)));
             FunctionWatch watch = watches.computeIfAbsent(call.function(), watching);
             Fingerprint fingerprint = watch.fingerprint();
             store(call.function(), fingerprint);
@@ -108,11 +123,17 @@ public final class RememberedResults {
                         call.function().name(),
                         folder);
             }
-            return Optional.of(new Key(key.repeated(count - 1), fingerprint, count < inRuntime));
+            return Optional.of(new Key(key.repeated(count - 1), fingerprint, count < inRuntime, files));
         } catch (RuntimeException | StackOverflowError e) {
-            warnOnce("stored", e);
+            if (!files.hasUnreadable()) {
+                warnOnce("stored", e);
+            }
             return Optional.empty();
         }
+    }
+
+    private static <T extends @Nullable Object> T withFiles(Call<?> call, DataFiles.Form form, Supplier<T> coding) {
+        return call.function().declaredOptions().hasFiles() ? DataFiles.with(form, coding) : coding.get();
     }
 
     private void store(FunctionDescriptor<?, ?> function, Fingerprint fingerprint) {
@@ -125,11 +146,14 @@ public final class RememberedResults {
 
     /// The result of an earlier run.
     public <R> Optional<Outcome.Success<@Nullable R>> find(Key key, Call<R> call) {
+        ResultFiles files = new ResultFiles(folder, key.ofResult());
         try {
             return choose(key, call.function()).flatMap(earlier::bytesOf).map(bytes -> {
                 Map<Class<?>, Set<String>> storedFields = new HashMap<>();
                 WireReader in = new WireReader(codecs.apply(call).forStore(storedFields::put), ByteBuffer.wrap(bytes));
-                @Nullable R result = call.function().readResult(in);
+                @Nullable
+                R result = RememberedResults.<@Nullable R>withFiles(
+                        call, files, () -> call.function().readResult(in));
                 in.expectEnd();
                 storedFields.forEach(RememberedResults::checkComplete);
                 found.increment();
@@ -144,7 +168,9 @@ public final class RememberedResults {
                 return new Outcome.Success<@Nullable R>(result);
             });
         } catch (RuntimeException e) {
-            warnOnce("read", e);
+            warnOnce(
+                    "read",
+                    files.hasDamaged() ? "their files were changed or deleted, in that folder or as saved outputs" : e);
             return Optional.empty();
         }
     }
@@ -200,17 +226,21 @@ public final class RememberedResults {
         try {
             WireWriter out =
                     new WireWriter(codecs.apply(call).forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
-            ScopedValue.where(SharedValues.STORING, true)
-                    .run(() -> call.function().writeResult(result, out));
+            ScopedValue.where(SharedValues.STORING, true).run(() -> {
+                var _ = withFiles(call, new ResultFiles(folder, key.ofResult()), () -> {
+                    call.function().writeResult(result, out);
+                    return out;
+                });
+            });
             byte[] bytes = new byte[out.buffer().position()];
             out.buffer().get(0, bytes);
-            writer.add(new ResultKey(key.call, key.fingerprint.hash()), bytes);
+            writer.add(key.ofResult(), bytes);
         } catch (RuntimeException e) {
             warnOnce("stored", e);
         }
     }
 
-    private void warnOnce(String action, Throwable cause) {
+    private void warnOnce(String action, Object cause) {
         if (warned.add(action)) {
             LOG.warn(
                     "HYP-CKPT-008 some results cannot be {} in {}, so their calls are not skipped: {}",

@@ -88,9 +88,8 @@ public final class CallQueue<C> {
     /// Processors and the limits of functions reject no call for which the node has a slot and the resources.
     private boolean isRejected(Ticket<C> ticket, Line<C> line, boolean rejecting) {
         boolean isShort = line.obstacle == Obstacle.RESOURCES || resources.areShortFor(ticket);
-        if (rejecting
-                && (isShort
-                        || (ticket.isDeclared() && (line.obstacle.meansBusy() || !processors.admit(ticket, false))))) {
+        boolean isBusy = line.obstacle.meansBusy() && line.obstacle != Obstacle.FILES;
+        if (rejecting && (isShort || (ticket.isDeclared() && (isBusy || !processors.admit(ticket, false))))) {
             return true;
         }
         return lines.size() > length
@@ -186,6 +185,9 @@ public final class CallQueue<C> {
         for (Line<C> line : inOrder) {
             long free = Math.min(slots.free(), resources.roomFor(line.first()));
             Ticket<C> next = line.key.function().turns.nextOf(line, free, now);
+            if (next.files != null) {
+                next = FileLookahead.nextOf(line, next, processors.processors);
+            }
             @Nullable Obstacle obstacle = tryChoose(next, isProcessorClaimed, slotsClaimed, now);
             if (obstacle == null) {
                 return true;
@@ -196,6 +198,7 @@ public final class CallQueue<C> {
                     ? slots.limit()
                     : obstacle == Obstacle.FUNCTION_LIMIT ? limits.startingSoon(line) : 0;
             if (obstacle != Obstacle.NOT_READY
+                    && obstacle != Obstacle.FILES
                     && obstacle != Obstacle.CONSENT
                     && resources.claim(next, line.size())
                     && obstacle == Obstacle.RESOURCES) {
@@ -215,6 +218,9 @@ public final class CallQueue<C> {
     private @Nullable Obstacle tryChoose(Ticket<C> ticket, boolean isProcessorClaimed, long slotsClaimed, long now) {
         if (!isReady.test(ticket.call)) {
             return Obstacle.NOT_READY;
+        }
+        if (ticket.waitsForFiles()) {
+            return Obstacle.FILES;
         }
         if (Consents.isOverdue(ticket, now)) {
             return Obstacle.CONSENT;

@@ -35,6 +35,9 @@ final class Line<C> {
     final Key key;
     final NavigableSet<Ticket<C>> tickets = new TreeSet<>(ORDER);
 
+    /// Those of them whose files were requested. Retries and priorities can push them far back.
+    final NavigableSet<Ticket<C>> fetching = new TreeSet<>(ORDER);
+
     /// What the last decision has found for the first call.
     Obstacle obstacle = Obstacle.SLOT;
 

@@ -4,6 +4,8 @@ package dev.hypha.core.internal.scheduling;
 public enum Obstacle {
     /// Something outside the queue is not ready for the call, such as the node's application.
     NOT_READY,
+    /// Its [files][FileWait].
+    FILES,
     /// Its caller has not yet answered the request for its consent.
     CONSENT,
     /// A named resource, its memory, or a place within `maxPerNode`.
@@ -19,6 +21,6 @@ public enum Obstacle {
     }
 
     public boolean meansBusy() {
-        return this == FUNCTION_LIMIT || this == PROCESSOR;
+        return this == FILES || this == FUNCTION_LIMIT || this == PROCESSOR;
     }
 }

@@ -49,6 +49,10 @@ public final class Ticket<C> {
     /// The time from its arrival until its deadline; 0 without one.
     long timeoutNanos;
 
+    /// Null if its function has no files.
+    @Nullable
+    FileWait files;
+
     /// Whether the limit of its function holds it back only after a full heap.
     boolean passesLimit;
 
@@ -81,6 +85,14 @@ public final class Ticket<C> {
 
     public void dueIn(long nanos) {
         timeoutNanos = Math.max(1, nanos);
+    }
+
+    public void waitFor(FileWait wait) {
+        files = wait;
+    }
+
+    boolean waitsForFiles() {
+        return files != null && !files.isOver();
     }
 
     /// Records that the function begins. The call's thread does that without the queue's lock.

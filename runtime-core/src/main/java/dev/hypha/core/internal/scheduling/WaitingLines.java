@@ -49,6 +49,7 @@ final class WaitingLines<C> {
                 ticket.caller.lines--;
             }
             line.tickets.remove(ticket);
+            line.fetching.remove(ticket);
             count(line, ticket, -1);
             if (next == Ticket.State.GRANTED) {
                 ticket.caller.turn = ++steps;

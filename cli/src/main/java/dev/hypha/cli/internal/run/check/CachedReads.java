@@ -2,9 +2,9 @@ package dev.hypha.cli.internal.run.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.core.internal.reach.StateReads;
+import dev.hypha.spi.internal.Digest;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

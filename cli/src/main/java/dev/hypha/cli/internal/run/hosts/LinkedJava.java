@@ -2,9 +2,9 @@ package dev.hypha.cli.internal.run.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.spi.internal.Digest;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Path;

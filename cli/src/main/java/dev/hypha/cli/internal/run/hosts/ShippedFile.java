@@ -1,8 +1,8 @@
 package dev.hypha.cli.internal.run.hosts;
 
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.spi.internal.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.hypha.cli.internal.run.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hypha.blobs.internal.transfer.Digest;
+import dev.hypha.spi.internal.Digest;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,8 +2,8 @@ package dev.hypha.cli.internal.run.program;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.spi.internal.Digest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

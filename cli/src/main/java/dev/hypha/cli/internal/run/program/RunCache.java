@@ -2,9 +2,9 @@ package dev.hypha.cli.internal.run.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.classpath.ClassJars;
 import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.Digest;
 import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -2,10 +2,10 @@ package dev.hypha.cli.internal.run.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.classpath.ClassJars;
 import dev.hypha.cli.internal.classpath.ClassPathEntry;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.spi.internal.Digest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,9 +2,9 @@ package dev.hypha.cli.internal.run.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.classpath.ClassJars;
 import dev.hypha.core.internal.reach.Reach;
+import dev.hypha.spi.internal.Digest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystem;

@@ -1,5 +1,6 @@
 package dev.hypha.blobs.internal.transfer;
 
+import dev.hypha.spi.internal.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -11,8 +11,10 @@ import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.UnitNames;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import dev.hypha.spi.internal.DataFiles;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,6 +77,9 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
 
     @SuppressWarnings("unchecked") // the arguments were made by or for this function
     private static CheckedBytes write(FunctionDescriptor<?, ?> function, Object arguments, ValueCodec values) {
+        if (function.declaredOptions().hasFiles()) { // a result would be refused only after its function has run
+            throw new WireException(DataFiles.refusalOfLasting("a durable call"));
+        }
         WireWriter out = new WireWriter(values.forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
         ScopedValue.where(SharedValues.STORING, true)
                 .run(() -> ((FunctionDescriptor<Object, ?>) function).writeArguments(arguments, out));

@@ -5,6 +5,7 @@ import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.callee.FunctionFrames;
 import dev.hypha.core.internal.callee.Stages;
+import dev.hypha.core.internal.callee.TaskFolder;
 import dev.hypha.core.internal.children.ParentWatch;
 import dev.hypha.core.internal.children.ProcessSessions;
 import dev.hypha.core.internal.frames.OutcomeFrame;
@@ -17,6 +18,7 @@ import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.spi.internal.DataFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -109,15 +111,17 @@ public final class ChildMain {
     }
 
     private <A> ByteBuffer serve(ProcessFunction<A, ?> function, CallHeader header, WireReader in) {
+        Optional<TaskFolder> folder =
+                Optional.of(in.readText()).filter(it -> !it.isEmpty()).map(it -> new TaskFolder(Path.of(it)));
         A arguments;
         try {
-            arguments = function.readArguments(in);
+            arguments = DataFiles.with(DataFiles.PATHS, () -> function.readArguments(in));
             in.reset(ByteBuffer.allocate(0)); // frees their bytes for the function
         } catch (RuntimeException | Error e) {
             return failed(OutcomeFrame.unreadable(function, e));
         }
         @Nullable Object result;
-        try (ChildTask task = new ChildTask(function, header, surroundings)) {
+        try (ChildTask task = new ChildTask(function, header, folder, surroundings)) {
             running = task;
             task.begin();
             result = ScopedValue.where(TaskBinding.CURRENT, task).call(() -> invoke(function, arguments));
@@ -127,7 +131,9 @@ public final class ChildMain {
             return threw(e);
         }
         try {
-            return parent.encode(Kind.RESULT, out -> OutcomeFrame.writeResult(function, result, out));
+            return DataFiles.with(
+                    DataFiles.PATHS,
+                    () -> parent.encode(Kind.RESULT, out -> OutcomeFrame.writeResult(function, result, out)));
         } catch (RuntimeException | Error e) {
             return failed(OutcomeFrame.unencodable(function, e));
         }

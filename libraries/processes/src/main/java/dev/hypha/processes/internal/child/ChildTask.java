@@ -4,6 +4,7 @@ import dev.hypha.Cancellation;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.ChannelSender;
+import dev.hypha.DataFile;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
@@ -11,6 +12,7 @@ import dev.hypha.Shared;
 import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.callee.ProcessTrees;
+import dev.hypha.core.internal.callee.TaskFolder;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.support.TimeLimit;
@@ -22,6 +24,7 @@ import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,7 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
 
     private final ProcessFunction<?, ?> function;
     private final CallHeader header;
+    private final Optional<TaskFolder> folder;
     private final Surroundings child;
     private final TimeLimit limit;
     private final Thread thread = Thread.currentThread();
@@ -46,7 +50,8 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
     private volatile boolean hasPrograms;
     private boolean ended;
 
-    ChildTask(ProcessFunction<?, ?> function, CallHeader header, Surroundings child) {
+    ChildTask(ProcessFunction<?, ?> function, CallHeader header, Optional<TaskFolder> folder, Surroundings child) {
+        this.folder = folder;
         this.function = function;
         this.header = header;
         this.child = child;
@@ -164,6 +169,21 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
     public Process start(ProcessBuilder program) throws IOException {
         hasPrograms = true;
         return programs.start(program);
+    }
+
+    @Override
+    public Path folder() throws IOException {
+        return files().work();
+    }
+
+    @Override
+    public DataFile run(Object... command) throws IOException, InterruptedException {
+        return files().run(this, command);
+    }
+
+    private TaskFolder files() throws IOException {
+        return folder.orElseThrow(() -> new IOException("HYP-FILE-002 node " + child.node
+                + " cannot write to its temporary folder; set its java.io.tmpdir to another one"));
     }
 
     @Override

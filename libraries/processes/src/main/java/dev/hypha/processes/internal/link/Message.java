@@ -19,7 +19,7 @@ public record Message(Kind kind, WireReader body) {
 
         /// A [Setup]. The answer is `READY` or `FAILURE`.
         SETUP,
-        /// A [CallHeader] and the arguments. The answer is `RESULT` or `FAILURE`.
+        /// A [CallHeader], the call's folder, and the arguments. The answer is `RESULT` or `FAILURE`.
         CALL,
         /// Asks an idle child to close its object and to exit.
         END,

@@ -13,8 +13,10 @@ import dev.hypha.processes.internal.link.Message;
 import dev.hypha.processes.internal.link.Message.Kind;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.WireReader;
+import dev.hypha.spi.internal.DataFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
@@ -48,18 +50,23 @@ final class Exchange {
             throw call.endWith(outcome.readFailure());
         }
         try {
-            return function.readResult(outcome.body());
+            WireReader in = outcome.body();
+            return DataFiles.<@Nullable Object>with(DataFiles.PATHS, () -> function.readResult(in));
         } catch (RuntimeException e) {
             throw call.endWith(OutcomeFrame.unreadableResult(function, e));
         }
     }
 
     private <A> ByteBuffer encode(ProcessFunction<A, ?> function, A arguments) {
+        String folder = call.folder().map(Path::toString).orElse("");
         try {
-            return child.socket.encode(Kind.CALL, out -> {
-                CallHeader.write(function.id(), call, out);
-                function.writeArguments(arguments, out);
-            });
+            return DataFiles.with(
+                    DataFiles.PATHS,
+                    () -> child.socket.encode(Kind.CALL, out -> {
+                        CallHeader.write(function.id(), call, out);
+                        out.writeString(folder);
+                        function.writeArguments(arguments, out);
+                    }));
         } catch (RuntimeException e) {
             throw call.endWith(OutcomeFrame.unencodable("the arguments of " + function.name(), e));
         }

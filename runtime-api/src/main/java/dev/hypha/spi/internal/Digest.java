@@ -1,4 +1,4 @@
-package dev.hypha.blobs.internal.transfer;
+package dev.hypha.spi.internal;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,0 +1,113 @@
+package dev.hypha.blobs.internal.files;
+
+import dev.hypha.core.internal.bridge.FileCarrier;
+import dev.hypha.spi.WireException;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.internal.FileReference;
+import dev.hypha.spi.internal.FileSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The callee's end of a connection: asks for the files of arguments, and sends those of results.
+final class CalleeFiles implements FileCarrier.CalleeEnd {
+    /// Each processor may finish one call while the results of its last one travel.
+    private static final int UNDELIVERED_CALLS_MAX =
+            Math.max(2, Runtime.getRuntime().availableProcessors());
+
+    /// Smaller results cannot fill a disk, and many must be on their way to fill the window.
+    private static final long UNDELIVERED_BYTES_MAX = 2L * FileSender.WINDOW;
+
+    private final FileCarrier.Wire wire;
+    private final FileDisk disk;
+    private final InputStore store;
+    private final FileSender sender;
+    private final FileReceiver receiver;
+    private final AtomicLong transfers = new AtomicLong();
+    private final AtomicInteger undeliveredCalls = new AtomicInteger();
+    private final AtomicLong undeliveredBytes = new AtomicLong();
+
+    CalleeFiles(FileCarrier.Wire wire, FileDisk disk, InputStore store) {
+        this.wire = wire;
+        this.disk = disk;
+        this.store = store;
+        this.sender = new FileSender(wire);
+        this.receiver = new FileReceiver(wire, disk);
+    }
+
+    @Override
+    public void received(WireReader in) {
+        switch (FileMessage.read(in)) {
+            case FileMessage.Want _, FileMessage.Result _ ->
+                throw new WireException("HYP-WIRE-001 a caller must not begin the transfer of a file");
+            case FileMessage.Part part -> receiver.received(part);
+            case FileMessage.Ack(int cost) -> sender.acknowledged(cost);
+            case FileMessage.Done(long transfer) -> sender.arrived(transfer);
+            case FileMessage.Stop(long transfer, String why) -> sender.stopped(transfer, why);
+        }
+    }
+
+    // ---- arguments
+
+    @Override
+    public FileCarrier.Inputs fetch(long task, Set<FileReference> files, boolean isNested) {
+        return new CallInputs(store, disk, store.claim(this, task, files, isNested));
+    }
+
+    /// Asks for a file in the name of a call.
+    ///
+    /// @return ends the transfer
+    Runnable ask(long task, FileReference file, FileReceiver.Listener listener) {
+        long transfer = transfers.incrementAndGet();
+        receiver.expect(transfer, file, listener);
+        wire.signal(new FileMessage.Want(transfer, task, file.key())::write);
+        return () -> receiver.stop(transfer, "no call needs it any more");
+    }
+
+    // ---- results
+
+    @Override
+    public void deliver(long task, Map<FileReference, FileSnapshot> files, CompletableFuture<?> stop)
+            throws FileCarrier.Trouble {
+        long bytes = files.keySet().stream().mapToLong(FileReference::bytes).sum();
+        undeliveredCalls.incrementAndGet();
+        undeliveredBytes.addAndGet(bytes);
+        List<CompletableFuture<Void>> sent = new ArrayList<>();
+        Runnable cancelling = () -> sent.forEach(each -> each.cancel(false));
+        try {
+            files.forEach((file, snapshot) -> sent.add(send(task, file, snapshot)));
+            var _ = stop.thenRun(cancelling);
+            sent.forEach(CompletableFuture::join);
+        } catch (CompletionException e) {
+            throw (FileCarrier.Trouble) Objects.requireNonNull(e.getCause());
+        } finally {
+            cancelling.run();
+            undeliveredCalls.decrementAndGet();
+            undeliveredBytes.addAndGet(-bytes);
+        }
+    }
+
+    private CompletableFuture<Void> send(long task, FileReference file, FileSnapshot snapshot) {
+        long transfer = transfers.incrementAndGet();
+        return sender.send(transfer, Optional.of(new FileMessage.Result(transfer, task, file)), snapshot);
+    }
+
+    @Override
+    public boolean isCongested() {
+        return undeliveredCalls.get() > UNDELIVERED_CALLS_MAX && undeliveredBytes.get() > UNDELIVERED_BYTES_MAX;
+    }
+
+    @Override
+    public void closed() {
+        sender.close();
+        receiver.close();
+        store.forget(this);
+    }
+}

@@ -1,0 +1,72 @@
+package dev.hypha.blobs.internal.files;
+
+import dev.hypha.core.internal.bridge.FileCarrier;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.internal.FileSnapshot;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/// The caller's end of a connection: sends the files that a callee asks for, if its call has them, and receives those
+/// of results.
+final class CallerFiles implements FileCarrier.End {
+    private final FileSender sender;
+    private final FileReceiver receiver;
+    private final LongFunction<Optional<FileCarrier.Spawned>> calls;
+
+    CallerFiles(FileCarrier.Wire wire, FileDisk disk, LongFunction<Optional<FileCarrier.Spawned>> calls) {
+        this.sender = new FileSender(wire);
+        this.receiver = new FileReceiver(wire, disk);
+        this.calls = calls;
+    }
+
+    @Override
+    public void received(WireReader in) {
+        switch (FileMessage.read(in)) {
+            case FileMessage.Want want -> send(want);
+            case FileMessage.Result result -> receive(result);
+            case FileMessage.Part part -> receiver.received(part);
+            case FileMessage.Ack(int cost) -> sender.acknowledged(cost);
+            case FileMessage.Done(long transfer) -> sender.arrived(transfer);
+            case FileMessage.Stop(long transfer, String why) -> sender.stopped(transfer, why);
+        }
+    }
+
+    private void send(FileMessage.Want want) {
+        Optional<FileCarrier.Spawned> call = calls.apply(want.task());
+        Optional<FileSnapshot> file = call.flatMap(it -> it.argument(want.key()));
+        if (file.isEmpty()) {
+            sender.refuse(want.transfer());
+            return;
+        }
+        Runnable ending = call.orElseThrow().travels();
+        var _ = sender.send(want.transfer(), Optional.empty(), file.get()).whenComplete((_, _) -> ending.run());
+    }
+
+    private void receive(FileMessage.Result result) {
+        calls.apply(result.task())
+                .ifPresentOrElse(
+                        call -> receiver.expect(result.transfer(), result.file(), new FileReceiver.Listener() {
+                            @Override
+                            public void arrived(Path folder) {
+                                call.received(result.file(), folder);
+                            }
+
+                            @Override
+                            public void failed(FileCarrier.Trouble why) {
+                                // The callee ends the call.
+                            }
+
+                            @Override
+                            public void withdrawn() {}
+                        }),
+                        () -> receiver.stop(result.transfer(), "its caller expects no file from this node"));
+        receiver.received(result);
+    }
+
+    @Override
+    public void closed() {
+        sender.close();
+        receiver.close();
+    }
+}

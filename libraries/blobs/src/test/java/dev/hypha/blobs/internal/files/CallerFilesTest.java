@@ -1,0 +1,204 @@
+package dev.hypha.blobs.internal.files;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.NodeId;
+import dev.hypha.blobs.FileListing;
+import dev.hypha.core.internal.bridge.FileCarrier;
+import dev.hypha.spi.WireException;
+import dev.hypha.spi.WireWriter;
+import dev.hypha.spi.internal.FileReference;
+import dev.hypha.spi.internal.FileSnapshot;
+import dev.hypha.spi.internal.FileTree;
+import dev.hypha.testkit.internal.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What a callee that breaks the rules can read and write at its caller. The test plays that callee.
+class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
+    private static final long TASK = 7;
+
+    @TempDir
+    Path folder;
+
+    private final BlockingQueue<FileMessage> answers = new LinkedBlockingQueue<>();
+    private final List<Path> results = new CopyOnWriteArrayList<>();
+    private FileSnapshot argument;
+    private FileDisk disk;
+    private CallerFiles caller;
+
+    @BeforeEach
+    void start() throws IOException {
+        argument = FileSnapshot.of(Files.writeString(folder.resolve("passed"), "tea"));
+        disk = new FileDisk(new NodeId("caller"), folder.resolve("a/b"));
+        caller = new CallerFiles(this, disk, task -> task == TASK ? Optional.of(this) : Optional.empty());
+    }
+
+    @AfterEach
+    void stop() {
+        caller.closed();
+        disk.close();
+    }
+
+    @Override
+    public NodeId peer() {
+        return new NodeId("callee");
+    }
+
+    @Override
+    public void signal(Consumer<WireWriter> message) {
+        byte[] bytes = FileMessageTest.bytesOf(message);
+        assertTrue(bytes.length <= 1024);
+        answers.add(FileMessage.read(FileMessageTest.readerOf(bytes)));
+    }
+
+    @Override
+    public void send(Consumer<WireWriter> message, Runnable whenGone) {
+        answers.add(FileMessage.read(FileMessageTest.readerOf(FileMessageTest.bytesOf(message))));
+        whenGone.run();
+    }
+
+    @Override
+    public Optional<FileSnapshot> argument(String key) {
+        return Optional.of(argument).filter(_ -> key.equals("ab"));
+    }
+
+    @Override
+    public Runnable travels() {
+        return () -> {};
+    }
+
+    @Override
+    public void received(FileReference file, Path at) {
+        results.add(at.resolve(file.name()));
+    }
+
+    private void say(FileMessage... messages) {
+        for (FileMessage each : messages) {
+            caller.received(FileMessageTest.readerOf(FileMessageTest.bytesOf(each::write)));
+        }
+    }
+
+    private static FileMessage result(String name) {
+        return new FileMessage.Result(1, TASK, new FileReference("key", 2 * FileTree.BLOCK_BYTES, name));
+    }
+
+    private static FileMessage file(String name, long bytes) {
+        return new FileMessage.Entry(1, FileTree.Kind.FILE, bytes, name);
+    }
+
+    private List<Path> files() {
+        return FileListing.below(folder)
+                .filter(each -> !each.endsWith("lock") && !each.endsWith("passed"))
+                .toList();
+    }
+
+    private void assertStopped(String why) throws InterruptedException {
+        assertHas(assertInstanceOf(FileMessage.Stop.class, answers.take()).why(), why);
+        Await.value(this::files, List::isEmpty);
+        assertEquals(List.of(), results);
+    }
+
+    @Test
+    void itReadsOnlyWhatItsCallHas() throws Exception {
+        Path other = Files.writeString(folder.resolve("secret"), "x");
+        say(new FileMessage.Want(1, TASK + 1, "ab"), new FileMessage.Want(2, TASK, other.toString()));
+        say(new FileMessage.Want(3, TASK, FileSnapshot.of(other).identity()), new FileMessage.Want(4, TASK, "ab"));
+
+        for (int transfer = 1; transfer <= 3; transfer++) {
+            assertEquals(new FileMessage.Failed(transfer, ""), answers.take());
+        }
+        assertEquals(new FileMessage.Entry(4, FileTree.Kind.FILE, 3, ""), answers.take());
+    }
+
+    @Test
+    void aWholeTreeArrives() throws Exception {
+        say(FileMessageTest.MESSAGES.subList(1, 7).toArray(FileMessage[]::new));
+
+        assertEquals(new FileMessage.Done(1), answers.take());
+        assertEquals(3, Files.size(results.getFirst().resolve("a")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"..", "../up", "../../../up", "a/b", "a/", ".", "", "FOLDER/absolute", "nul\0"})
+    void theNameOfAResultStaysInItsFolder(String name) throws Exception {
+        say(result(name.replace("FOLDER", folder.toString())), file("", 0), new FileMessage.End(1, 0));
+        assertStopped("cannot write");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"..", "../up", "./a", "FOLDER/absolute", "a//b", "nul\0", ""})
+    void theNamesWithinAResultStayInIt(String name) throws Exception {
+        say(result("out"), new FileMessage.Entry(1, FileTree.Kind.FOLDER, 0, ""));
+        say(file(name.replace("FOLDER", folder.toString()), 0), new FileMessage.End(1, 0));
+        assertStopped("cannot write");
+    }
+
+    @Test
+    void aResultIsAsLargeAsAnnouncedAndHasItsChecksum() throws Exception {
+        FileMessage three = new FileMessage.Data(1, new byte[3]);
+        say(result("out"), file("", 1 << 20));
+        assertStopped("fewer bytes");
+        say(result("out"), file("", 2), three);
+        assertStopped("fewer bytes");
+        say(result("out"), file("", 4), three, new FileMessage.End(1, 0));
+        assertStopped("left out 1 bytes");
+        say(result("out"), file("", 3), three, new FileMessage.End(1, 0));
+        assertStopped("damaged");
+    }
+
+    @Test
+    void aResultNeedsItsCallAndRoom() throws Exception {
+        say(new FileMessage.Result(1, TASK + 1, new FileReference("key", 4096, "out")), file("", 0));
+        assertStopped("expects no file");
+        say(new FileMessage.Result(1, TASK, new FileReference("key", 1L << 50, "練".repeat(1000))));
+        assertStopped("練");
+    }
+
+    /// A thread of the caller that throws fails the test.
+    @Test
+    void damagedMessagesEndOnlyTheirConnectionOrTheirTransfer() throws Exception {
+        Random random = new Random(1);
+        for (int round = 0; round < 2_000; round++) {
+            for (FileMessage each : FileMessageTest.MESSAGES) {
+                byte[] bytes = FileMessageTest.bytesOf(each::write);
+                if (random.nextInt(6) == 0) {
+                    bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+                } else if (random.nextInt(20) == 0) {
+                    bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length));
+                }
+                try {
+                    caller.received(FileMessageTest.readerOf(bytes));
+                } catch (WireException e) {
+                    assertHas(e.getMessage(), "HYP-WIRE-");
+                }
+            }
+            if (round % 200 == 199) { // so that no window overflows
+                say(new FileMessage.Result(-round, TASK + 1, new FileReference("", 0, "end")));
+                long last = -round;
+                Await.until(() -> answers.stream()
+                        .anyMatch(it -> it instanceof FileMessage.Stop stop && stop.transfer() == last));
+            }
+        }
+        caller.closed();
+        Await.until(() -> files().stream().allMatch(file -> results.stream().anyMatch(file::startsWith)));
+    }
+}

@@ -1,0 +1,85 @@
+package dev.hypha;
+
+import dev.hypha.spi.internal.DataFiles;
+import dev.hypha.spi.internal.FileContent;
+import dev.hypha.spi.internal.LocalFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// A file or a folder as an argument or a result of a call, also within records and collections. It streams from disk
+/// to disk, and takes no heap. Caller and workers need the artifact `blobs`; the guide is `docs/files.md`. Thread safe.
+///
+/// ```java
+/// @DistributedFunction(idempotent = true)
+/// static DataFile toMp4(DataFile video) throws IOException, InterruptedException {
+///     Path out = TaskContext.current().folder().resolve("out.mp4");
+///     TaskContext.current().run("ffmpeg", "-i", video, out);
+///     return DataFile.of(out);
+/// }
+/// ```
+///
+/// A function gets a read-only copy, which ends with its attempt. The caller gets a result in a temporary folder. It
+/// is deleted with its scope, or else with the call or the runtime that has spawned it, unless it was saved.
+public final class DataFile {
+    static {
+        DataFiles.register(DataFile::new, file -> file.content);
+    }
+
+    private final FileContent content;
+
+    private DataFile(FileContent content) {
+        this.content = content;
+    }
+
+    /// Names a file or a folder, without reading it. A call fails if it is missing at `spawn`, or changes before it
+    /// has travelled.
+    ///
+    /// @param path the file, or a folder with all that it contains
+    /// @return an object that equals any other of this path
+    public static DataFile of(Path path) {
+        return new DataFile(LocalFile.ofProgram(path));
+    }
+
+    /// The last part of the path from which it was made, on whichever node.
+    ///
+    /// @return such as `holiday.avi`
+    public String name() {
+        return content.name();
+    }
+
+    /// Where it is on this machine. That changes when [#saveAs] moves a result.
+    ///
+    /// @return an absolute path
+    /// @throws IllegalStateException in the constructor of a record that is on its way to another node
+    public Path path() {
+        return content.local().path();
+    }
+
+    /// Gives it a lasting place, and creates the folders above that. The target appears whole or not at all. A result
+    /// is moved if that is possible, and any other file is copied.
+    ///
+    /// @param target its new path. A file there is replaced; a folder only if this one has all of its names
+    /// @return the target
+    /// @throws IOException if the target cannot be written or replaced, or this file is gone
+    public DataFile saveAs(Path target) throws IOException {
+        content.local().saveAs(target.toAbsolutePath());
+        return of(target);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof DataFile file && content.equals(file.content);
+    }
+
+    @Override
+    public int hashCode() {
+        return content.hashCode();
+    }
+
+    /// Its path.
+    @Override
+    public String toString() {
+        return content.toString();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.hypha.core.internal.remember;
+
+import dev.hypha.DataFile;
+import dev.hypha.spi.internal.DataFiles;
+import dev.hypha.spi.internal.FileSnapshot;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Writes the files in one call's arguments as all that its function can see of them: their names and their content.
+final class ArgumentFiles implements DataFiles.Form {
+    private final FileDigests digests;
+    private final List<FileSnapshot> hashed = new ArrayList<>();
+    private boolean hasUnreadable;
+
+    ArgumentFiles(FileDigests digests) {
+        this.digests = digests;
+    }
+
+    @Override
+    public String write(DataFile file) {
+        try {
+            FileSnapshot snapshot = FileSnapshot.of(file.path());
+            hashed.add(snapshot);
+            return digests.of(snapshot) + " " + file.name();
+        } catch (IOException e) {
+            hasUnreadable = true;
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public DataFile read(String text) {
+        throw new UnsupportedOperationException("this form is only hashed");
+    }
+
+    boolean hasUnreadable() {
+        return hasUnreadable;
+    }
+
+    boolean hasChanged() {
+        return hashed.stream().anyMatch(each -> each.changedFile().isPresent());
+    }
+}
