@@ -201,6 +201,9 @@ batches in turns with the jars of a release, such as 21c5e9d; that SYSTEM is hyp
   workloads [JVM_OPTION...] [NAME[+NAME]...]
               batches that download, use libraries, programs or a database, on a worker against a thread pool;
               as in: workloads -Xmx512m pdf download-first+connection-pool
+  transfers [--alone] [large|long|small]...
+              batches of files on two SSH hosts behind a link of 100 Mbit/s and 40 ms, against GNU parallel; needs root,
+              sshd, nftables, rsync and parallel
   files [--peers] [QUERY...]
               streams over 1.2 GB of access logs, against DuckDB and Flink; a QUERY is count-json, count-csv, filter,
               sessions or count-one-file

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hypha.bench.support.Size;
 import dev.hypha.storage.s3.LocalS3;
+import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.Installed;
 import dev.hypha.testkit.internal.JvmCommand;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,6 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(180)
 @Tag("process")
 class BenchmarksTest {
+    /// The command of the checkout could begin a build within this one.
+    private static final Path ARCHIVE = Checkout.file("distribution/target/hypha/bin/hypha");
+
     @TempDir
     Path folder;
 
@@ -111,6 +116,7 @@ class BenchmarksTest {
                         words.subList(1, words.size()).toArray(String[]::new))
                 .options(
                         "-D" + Size.TINY + "=true",
+                        "-Dhypha.bench.command=" + ARCHIVE,
                         "-Djmh.ignoreLock=true",
                         "-Dhypha.bench.checkout=" + Path.of("").toAbsolutePath().getParent(),
                         "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider")
@@ -119,6 +125,14 @@ class BenchmarksTest {
             assertTrue(jvm.output().contains(printed), jvm::output);
             return jvm.output();
         }
+    }
+
+    @Test
+    @Tag("long")
+    void filesCrossASlowLink() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+        assumeTrue(Files.exists(ARCHIVE), "needs the archive of the module distribution");
+        check("dev.hypha.bench.transfers.TransferSpeed --alone small", "hypha / parallel");
     }
 
     @Test
