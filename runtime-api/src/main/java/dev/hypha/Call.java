@@ -3,6 +3,7 @@ package dev.hypha;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.NeedResources;
+import dev.hypha.spi.ProcessFunction;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,6 +87,30 @@ public final class Call<R> {
     /// @return the new call
     public Call<R> memory(long bytes) {
         return needing("memory", NeedResources.MEMORY, bytes);
+    }
+
+    /// The same call in a child process with this much memory, if that is more than `@OwnProcess` declares. The heap
+    /// grows with it. Only calls that ask for the same size share children, so use few sizes.
+    ///
+    /// @param size such as `2GB`; a KB has 1,024 bytes
+    /// @return the new call
+    /// @throws IllegalArgumentException if the text is not a positive size with a unit, or the function's class
+    ///     has no `@OwnProcess`
+    public Call<R> processMemory(String size) {
+        if (!(function instanceof ProcessFunction<?, ?> inChild)) {
+            throw new IllegalArgumentException("processMemory is for a class with @OwnProcess, but " + function.name()
+                    + " runs in its node; use memory(\"" + size + "\") to reserve heap there");
+        }
+        long bytes;
+        try {
+            bytes = MemorySizes.parse(size);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("processMemory of a call " + e.getMessage(), e);
+        }
+        return needing(
+                "processMemory",
+                NeedResources.PROCESS_MEMORY,
+                Math.max(bytes, inChild.owner().memoryBytes()));
     }
 
     /// The same call, which starts only while fewer than this many calls of its function run on its node, whatever

@@ -171,6 +171,30 @@ public interface TaskContext {
         throw new UnsupportedOperationException(getClass().getName() + " starts no programs; use ProcessBuilder.start");
     }
 
+    /// Which units of a named resource this call holds, such as GPU 1 of the node's 4. No other call on the node has
+    /// them until this one ends.
+    ///
+    /// @param resource as in [Placement#requiring]
+    /// @return ascending numbers, counted from 0; empty if the call requires none, or more than 1,024
+    default List<Integer> units(String resource) {
+        return List.of();
+    }
+
+    /// The value of `CUDA_VISIBLE_DEVICES` with which a program sees only the [#units] of this call. If the node has
+    /// that variable itself, as under Slurm, the units count its entries.
+    ///
+    /// ```java
+    /// ProcessBuilder whisper = new ProcessBuilder("whisper", "talk.wav");
+    /// whisper.environment().put("CUDA_VISIBLE_DEVICES", TaskContext.current().visibleDevices("gpu"));
+    /// ```
+    ///
+    /// @param resource the one that stands for the node's GPUs
+    /// @return such as `1` or `0,3`; empty, which hides all devices, if the call holds none
+    /// @throws IllegalStateException `HYP-PROC-004` if the node declares more units than its variable lists
+    default String visibleDevices(String resource) {
+        return String.join(",", units(resource).stream().map(String::valueOf).toList());
+    }
+
     /// Opens the receiving end of a channel under a name on this node. It closes with the call.
     ///
     /// @param name unique among the open receivers of this node

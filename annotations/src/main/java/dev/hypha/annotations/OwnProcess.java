@@ -35,4 +35,20 @@ public @interface OwnProcess {
 
     /// Options of the child's JVM, one in each string, such as `"-Xmx400m"`. They override Hypha's own.
     String[] javaOptions() default {};
+
+    /// The most children of the class on one node, at least 1, as for a licence or a device with room for one model.
+    /// There are never more than the node has processors.
+    int children() default Integer.MAX_VALUE;
+
+    /// Environment variables of a child and its programs, each as `"NAME=value"`.
+    ///
+    /// In a value, `{processors}` stands for the processors of the child's calls, and any other `{name}` for their
+    /// units of that resource, such as `1` or `0,3`; it is empty for calls that require none. The child keeps these
+    /// units for its whole life, and no other child has them meanwhile. So `"CUDA_VISIBLE_DEVICES={gpu}"` gives
+    /// each child its own GPU.
+    String[] environment() default {};
+
+    /// Whether a child sees only the processors of its calls, so that its libraries make no threads for the others. It
+    /// sets `-XX:ActiveProcessorCount` and the variables of OpenMP, OpenBLAS and MKL, unless these are set already.
+    boolean limitThreads() default false;
 }

@@ -25,7 +25,14 @@ import org.jspecify.annotations.Nullable;
 /// @param name its binary name
 /// @param constructor makes the object of each child
 record ProcessModel(
-        String name, long memoryBytes, int calls, List<String> javaOptions, Optional<ExecutableElement> constructor) {
+        String name,
+        long memoryBytes,
+        int calls,
+        List<String> javaOptions,
+        int children,
+        List<String> environment,
+        boolean limitsThreads,
+        Optional<ExecutableElement> constructor) {
     /// A JVM with less has hardly any heap.
     private static final long MEMORY_MIN = 128 << 20;
 
@@ -45,6 +52,13 @@ record ProcessModel(
                 .filter(each -> !each.startsWith("-"))
                 .forEach(each -> report.accept(
                         "each of javaOptions must begin with '-', as --add-modules=java.sql does, was '" + each + "'"));
+        if (declared.children() < 1) {
+            report.accept("children must be at least 1, was " + declared.children());
+        }
+        Stream.of(declared.environment())
+                .filter(each -> !each.matches("[^=\\s\\x00]+=[^\\x00]*"))
+                .forEach(each -> report.accept(
+                        "each of environment must be NAME=value, as OMP_NUM_THREADS=1 is, was '" + each + "'"));
         functions.stream()
                 .filter(each -> each.traits().nonBlocking())
                 .forEach(each -> problems.report(
@@ -55,6 +69,9 @@ record ProcessModel(
                 memoryOf(declared, report),
                 declared.calls(),
                 List.of(declared.javaOptions()),
+                declared.children(),
+                List.of(declared.environment()),
+                declared.limitThreads(),
                 constructorOf(owner, !functions.stream().allMatch(FunctionModel::isStatic), report)));
     }
 

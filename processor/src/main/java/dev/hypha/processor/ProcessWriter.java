@@ -31,21 +31,42 @@ record ProcessWriter(ClassModel model, ProcessModel process) {
                         .addStatement("return new $T()", model.catalogue())
                         .build());
         process.constructor().map(this::newReceiver).ifPresent(type::addMethod);
+        if (process.children() != Integer.MAX_VALUE) {
+            type.addMethod(getter("childrenMax", TypeName.INT, CodeBlock.of("$L", process.children())));
+        }
+        if (!process.environment().isEmpty()) {
+            type.addMethod(getter(
+                    "environment", ParameterizedTypeName.get(List.class, String.class), listOf(process.environment())));
+        }
+        if (process.limitsThreads()) {
+            type.addMethod(getter("limitsThreads", TypeName.BOOLEAN, CodeBlock.of("true")));
+        }
         return type.build();
+    }
+
+    private static MethodSpec getter(String name, TypeName type, CodeBlock value) {
+        return DescriptorWriter.overriding(name)
+                .returns(type)
+                .addStatement("return $L", value)
+                .build();
+    }
+
+    private static CodeBlock listOf(List<String> texts) {
+        return CodeBlock.of(
+                "$T.of($L)",
+                List.class,
+                texts.stream().map(each -> CodeBlock.of("$S", each)).collect(CodeBlock.joining(", ")));
     }
 
     private MethodSpec constructor() {
         return MethodSpec.constructorBuilder()
                 .addModifiers(Modifier.PRIVATE)
                 .addStatement(
-                        "super($S, /* memoryBytes= */ $LL, /* callsMax= */ $L, $T.of($L))",
+                        "super($S, /* memoryBytes= */ $LL, /* callsMax= */ $L, $L)",
                         process.name(),
                         process.memoryBytes(),
                         process.calls(),
-                        List.class,
-                        process.javaOptions().stream()
-                                .map(each -> CodeBlock.of("$S", each))
-                                .collect(CodeBlock.joining(", ")))
+                        listOf(process.javaOptions()))
                 .build();
     }
 

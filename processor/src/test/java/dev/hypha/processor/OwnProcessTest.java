@@ -45,6 +45,8 @@ class OwnProcessTest {
             memory = "600"        | @DistributedFunction void f() {}                     | with a unit
             memory = "64MB"       | @DistributedFunction void f() {}                     | at least 128 MB
             calls = 0             | @DistributedFunction void f() {}                     | at least 1, was 0
+            children = 0          | @DistributedFunction void f() {}                     | children must be at least 1
+            environment = "OMP"   | @DistributedFunction void f() {}                     | must be NAME=value
             javaOptions = "Xmx1g" | @DistributedFunction void f() {}                     | must begin with
             ''                    | @DistributedFunction(nonBlocking = true) void f() {} | drop nonBlocking
             ''                    | Ocr(String bean) {} @DistributedFunction void f() {} | no beans

@@ -55,4 +55,19 @@ public abstract class ProcessClass {
     public final List<String> javaOptions() {
         return javaOptions;
     }
+
+    /// {@return the most children on one node}
+    public int childrenMax() {
+        return Integer.MAX_VALUE;
+    }
+
+    /// {@return the declared variables of a child, each as `NAME=value`}
+    public List<String> environment() {
+        return List.of();
+    }
+
+    /// {@return whether a child sees only the processors of its calls}
+    public boolean limitsThreads() {
+        return false;
+    }
 }

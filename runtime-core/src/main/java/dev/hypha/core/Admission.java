@@ -120,6 +120,11 @@ final class Admission implements ExecutionHost.Admitter {
         }
         FunctionProfile function = execution.profile();
         @Nullable Ticket<Execution> ticket = execution.ticket;
+        @Nullable Failure refusal = ticket != null && ticket.needsChild() ? queue.children.refusalOf(execution) : null;
+        if (refusal != null) {
+            Endings.fail(execution, refusal);
+            return false;
+        }
         if (ticket == null ? function.isQuick() : !ticket.isOutdated()) {
             if (ticket == null || ticket.usage() == null) {
                 function.countCall();

@@ -32,12 +32,12 @@ final class AttemptLimit {
     }
 
     /// Starts the time of a call that has a limit, just before its function.
-    static void start(Execution call) {
+    static void start(Execution call, Duration extra) {
         Optional<Duration> time = call.timeLimit();
         if (time.isEmpty()) {
             return;
         }
-        AttemptLimit started = new AttemptLimit(call, time.get());
+        AttemptLimit started = new AttemptLimit(call, time.get().plus(extra));
         call.family().limit = started;
         started.setTimer(started.limit);
         if (!call.family().atEnd(started::end)) {

@@ -8,6 +8,7 @@ import dev.hypha.Strategy;
 import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.scheduling.Balancer;
 import dev.hypha.placement.internal.Chooser;
+import dev.hypha.spi.ProcessFunction;
 import dev.hypha.transport.Features;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -55,6 +56,10 @@ final class Balancing {
     void queued(SpawnedCall<?> spawned, @Nullable CallerLink link, boolean isFull) {
         if (isFull && link != null) {
             link.callee().rooms().filled(spawned.call().placement().rules().resources());
+        }
+        if (spawned.call().function() instanceof ProcessFunction<?, ?> inChild) {
+            health.warm.queued(inChild, idOf(link));
+            spawned.extras().search().queued(System.nanoTime());
         }
         synchronized (this) {
             balancer.queuedAt(idOf(link), isFull);
@@ -252,6 +257,16 @@ final class Balancing {
             return worker == null ? 0 : worker.load();
         }
 
+        /// Whether a call is better off with the child that may be starting for it. See [WarmNodes].
+        private boolean awaitsChild(Balancer.Move<NodeId, SpawnedCall<?>> move) {
+            long now = System.nanoTime();
+            return move.call().call().function() instanceof ProcessFunction<?, ?> inChild
+                    && load(move.from())
+                            <= Math.min(processors(move.from()), inChild.owner().childrenMax())
+                    && !health.warm.isWarm(inChild, move.to(), now)
+                    && !move.call().known().search().isImpatient(now);
+        }
+
         @Override
         public boolean mayMove(Balancer.Move<NodeId, SpawnedCall<?>> move) {
             SpawnedCall<?> spawned = move.call();
@@ -261,6 +276,7 @@ final class Balancing {
             @Nullable Destination other = workers.get(move.to());
             return other != null
                     && mayTake(other, spawned)
+                    && (move.fromFull() || !awaitsChild(move))
                     && !other.isFull(call.placement().rules().resources())
                     && (present == null || Chooser.isAsNear(call.placement().strategy(), present.info(), other.info()))
                     && (move.fromFull()

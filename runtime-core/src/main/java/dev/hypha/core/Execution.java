@@ -38,6 +38,7 @@ import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.internal.DelegatingCall;
 import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.VisibleDevices;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -562,6 +563,16 @@ abstract class Execution
     @Override
     public final Process start(ProcessBuilder program) throws IOException {
         return host.programs().start(this, program);
+    }
+
+    @Override
+    public final List<Integer> units(String resource) {
+        return host.grants().unitsOf(this, resource);
+    }
+
+    @Override
+    public final String visibleDevices(String resource) {
+        return VisibleDevices.ofThisProcess().select(resource, units(resource));
     }
 
     @Override

@@ -1,7 +1,11 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.spi.ProcessClass;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What the [Execution]s of a node share. It is one object, so that each of them needs only one reference. The parts
@@ -40,6 +44,10 @@ record ExecutionHost(
         void leave(Execution call);
 
         void advance();
+
+        Optional<ChildSupply.Grant> claimChild(Execution call, ProcessClass owner);
+
+        List<Integer> unitsOf(Execution call, String resource);
     }
 
     /// Learns what a function does to the processors and the heap: the [Processors].

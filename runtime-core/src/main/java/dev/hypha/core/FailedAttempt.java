@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.MissingChild;
 import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.caller.RetryDecision;
@@ -58,11 +59,11 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
     }
 
     private void decide() {
-        if (call.isCancelRequested() && !failure.mayHaveRun()) {
+        if (call.isCancelRequested() && !mayHaveRun()) {
             call.fail(SpawnedCall.CANCELLED);
             return;
         }
-        if (call.known().history().isResent() && !failure.mayHaveRun()) {
+        if (call.known().history().isResent() && !mayHaveRun()) {
             call.failUnplaced(failure);
             return;
         }
@@ -80,10 +81,7 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
             call.extras().search().restartWait();
         }
         call.extras().search().cameBack(needsSuccessor());
-        RetryDecision.Attempt attempt = progressOf(call);
-        switch (isCutOff()
-                ? RetryDecision.ofCutOff(failure, where(), attempt, movesAfterCutOff())
-                : RetryDecision.of(failure, attempt)) {
+        switch (decision()) {
             case ANOTHER_NODE -> refused();
             case NODE_THAT_HAS_IT -> {
                 if (source instanceof CallerLink link
@@ -112,6 +110,20 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
                             default -> failure;
                         });
         }
+    }
+
+    private RetryDecision decision() {
+        if (MissingChild.isMarked(failure, call.id())) {
+            return RetryDecision.ANOTHER_NODE;
+        }
+        RetryDecision.Attempt attempt = progressOf(call);
+        return isCutOff()
+                ? RetryDecision.ofCutOff(failure, where(), attempt, movesAfterCutOff())
+                : RetryDecision.of(failure, attempt);
+    }
+
+    private boolean mayHaveRun() {
+        return MissingChild.mayHaveRun(failure, call.id());
     }
 
     private void refused() {
@@ -189,7 +201,7 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
     /// ones since.
     private void keepArguments() {
         if (source instanceof LocalExecution here
-                && !failure.mayHaveRun()
+                && !mayHaveRun()
                 && here.hasCallersClasses()
                 && !call.call().function().traits().argumentsImmutable()) {
             call.extras().saveArguments(here.arguments());

@@ -14,6 +14,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.internal.ErrorGuard;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -149,7 +150,7 @@ final class Invocation {
         @Nullable Object bound = call.unit.functions().receiverOf(function);
         @Nullable FunctionInterceptor interceptor = call.unit.functions().interceptor();
         if (!(function instanceof ProcessFunction)) { // whose time begins when its child is ready
-            AttemptLimit.start(call);
+            AttemptLimit.start(call, Duration.ZERO);
         }
         Sampling.entersFunction(call);
         return interceptor == null

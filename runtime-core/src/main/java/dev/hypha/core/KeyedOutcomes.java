@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.internal.bridge.MissingChild;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.callee.KeyMemory;
@@ -107,13 +108,15 @@ final class KeyedOutcomes {
         boolean isOfCaller = failure instanceof Failure.Cancelled
                 || failure instanceof Failure.TimedOut
                 || (failure instanceof Failure.NotStarted && first.hasLostCaller());
-        boolean settles = !isRepeatable
-                || failure instanceof Failure.Threw
-                || (failure instanceof Failure.Incompatible && failure.mayHaveRun());
+        boolean lacksChild = MissingChild.isMarked(failure, first.id()); // each follower needs its own mark
+        boolean settles = !lacksChild
+                && (!isRepeatable
+                        || failure instanceof Failure.Threw
+                        || (failure instanceof Failure.Incompatible && failure.mayHaveRun()));
         KeyMemory.Remembered outcome = KeyMemory.failure(failure, first.attempt());
         List<Execution> again = new ArrayList<>();
         for (Execution follower : endRun(first, settles ? outcome : null)) {
-            if (settles ? isRetryAfter(outcome, follower) : isOfCaller) {
+            if (settles ? isRetryAfter(outcome, follower) : isOfCaller || lacksChild) {
                 again.add(follower);
             } else {
                 Endings.fail(follower, failure);

@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.Placement;
 import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.bridge.RelayedCall;
 import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.caller.RetryDecision;
@@ -112,6 +113,12 @@ final class LibraryCallHost implements CallHost {
     @Override
     public RelayedCall relay() {
         return new Relay(Objects.requireNonNull(Execution.currentOrNull(), "a call runs on this thread"));
+    }
+
+    @Override
+    public Runnable supplyChildren(ChildSupply supply) {
+        executions.queue().children.supplyBy(supply);
+        return executions.queue()::advance;
     }
 
     @Override

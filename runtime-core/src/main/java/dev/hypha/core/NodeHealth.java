@@ -4,9 +4,11 @@ import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.FunctionHealth;
+import dev.hypha.core.internal.caller.WarmNodes;
 import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Features;
 import java.util.ArrayList;
@@ -29,6 +31,8 @@ final class NodeHealth {
     static final String METRIC = "hypha.placement.avoided";
     static final long PERIOD_MILLIS = 1_000;
     private static final int FAILURE_CHARS_MAX = 300;
+
+    final WarmNodes warm = new WarmNodes();
 
     private final NodeId node;
     private final Map<FunctionDescriptor<?, ?>, FunctionHealth> functions = new ConcurrentHashMap<>();
@@ -75,6 +79,9 @@ final class NodeHealth {
 
     /// Records that a call has succeeded on a node.
     void succeeded(SpawnedCall<?> call, NodeId where) {
+        if (call.call().function() instanceof ProcessFunction<?, ?> inChild) {
+            warm.succeeded(inChild, where, System.nanoTime());
+        }
         @Nullable FunctionHealth health = of(call.call());
         if (health != null) {
             synchronized (health) {

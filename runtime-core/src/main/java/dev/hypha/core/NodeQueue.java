@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.scheduling.CallQueue;
@@ -8,6 +9,7 @@ import dev.hypha.core.internal.scheduling.Obstacle;
 import dev.hypha.core.internal.scheduling.Readings;
 import dev.hypha.core.internal.scheduling.Slots;
 import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.spi.ProcessClass;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,7 @@ final class NodeQueue implements ExecutionHost.Grants {
     final Caller own = new Caller(this, Caller.Kind.OWN);
     final Caller store = new Caller(this, Caller.Kind.STORE);
     final QueueEffects effects;
+    final ChildLeases children;
 
     private final CallQueue<Execution> queue;
     private final Slots slots;
@@ -56,7 +59,8 @@ final class NodeQueue implements ExecutionHost.Grants {
             Readings readings,
             Consumer<CallQueue<Execution>> afterChange) {
         this.effects = effects;
-        this.queue = new CallQueue<>(capacity, effects, readings, this::isReady);
+        this.children = new ChildLeases(capacity.resources());
+        this.queue = new CallQueue<>(capacity, effects, readings, this::isReady, children);
         this.slots = queue.slots;
         this.advancing = () -> {
             queue.advance(System.nanoTime());
@@ -200,6 +204,16 @@ final class NodeQueue implements ExecutionHost.Grants {
             }
         }
         return interrupted;
+    }
+
+    @Override
+    public Optional<ChildSupply.Grant> claimChild(Execution call, ProcessClass owner) {
+        return children.claim(call, owner);
+    }
+
+    @Override
+    public List<Integer> unitsOf(Execution call, String resource) {
+        return children.unitsOf(call, resource);
     }
 
     // ---- when it has begun. These need no memory, because its function may have filled the heap.

@@ -131,11 +131,22 @@ public final class NodeServices {
         return known != null ? Optional.of(known) : start(id);
     }
 
-    private synchronized Optional<NodeService> start(long id) {
+    /// Starts the services whose providers also have some type.
+    synchronized void startAll(Class<?> type) {
+        providers().stream()
+                .filter(type::isInstance)
+                .forEach(each -> find(each.name().hashCode()));
+    }
+
+    private synchronized List<NodeService.Provider> providers() {
         if (providers == null) {
             providers = Services.load(NodeService.Provider.class);
         }
-        for (NodeService.Provider each : providers) {
+        return providers;
+    }
+
+    private synchronized Optional<NodeService> start(long id) {
+        for (NodeService.Provider each : providers()) {
             if (each.name().hashCode() == id && !stopped && !byId.containsKey(id)) {
                 NodeService service = start(each);
                 started.add(service);

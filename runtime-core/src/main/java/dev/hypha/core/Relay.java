@@ -2,30 +2,64 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.bridge.RelayedCall;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.spi.NeedResources;
+import dev.hypha.spi.ProcessClass;
 import dev.hypha.spi.WireReader;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The [RelayedCall] of an [Execution].
 record Relay(Execution task) implements RelayedCall {
+    private static final Duration CHILD_LOOK_PERIOD = Duration.ofMillis(20);
+
     Relay {
         task.family().worker = Optional::empty; // it counts as computing while its thread waits
     }
 
     @Override
     public Code code() {
-        Unit unit = task.unit;
+        return codeOf(task.unit, task.host.node());
+    }
+
+    static Code codeOf(Unit unit, NodeBase node) {
         return new Code(
                 unit.version(),
                 unit.catalogues(),
-                task.host.node().agreements().forSameClasses(unit),
-                task.host.node().units().settingsOf(unit));
+                node.agreements().forSameClasses(unit),
+                node.units().settingsOf(unit));
+    }
+
+    @Override
+    public ChildSupply.Lease takeChild(ProcessClass owner) throws InterruptedException {
+        while (true) {
+            switch (task.host.grants().claimChild(task, owner).orElse(null)) {
+                case ChildSupply.Lease lease -> {
+                    return lease;
+                }
+                case ChildSupply.Refusal(var why) -> throw endWith(why);
+                case null -> Thread.sleep(CHILD_LOOK_PERIOD);
+            }
+        }
+    }
+
+    @Override
+    public Map<String, List<Integer>> units() {
+        Map<String, List<Integer>> all = new HashMap<>();
+        for (String each : task.demands().resources().keySet()) {
+            if (!NeedResources.isNeed(each)) {
+                all.put(each, task.units(each));
+            }
+        }
+        return all;
     }
 
     @Override
@@ -39,13 +73,18 @@ record Relay(Execution task) implements RelayedCall {
     }
 
     @Override
-    public void begins() {
-        AttemptLimit.start(task);
+    public void begins(Duration extra) {
+        AttemptLimit.start(task, extra);
     }
 
     @Override
     public void returned() {
         Optional.ofNullable(AttemptLimit.of(task)).ifPresent(AttemptLimit::returned);
+    }
+
+    @Override
+    public boolean hasExceededTimeLimit() {
+        return AttemptLimit.failureOf(task) != null;
     }
 
     @Override
@@ -68,11 +107,12 @@ record Relay(Execution task) implements RelayedCall {
 
     @Override
     public RuntimeException endWith(Failure failure) {
-        if (failure instanceof Failure.Threw threw) {
-            ThrowableData thrown =
-                    threw.thrown().decodedBy(task.values()).withHop(task.node(), task.attempt(), task.id());
-            return new CallRefusedException(new Failure.Threw(thrown, task.node()));
-        }
-        return new CallRefusedException(failure);
+        return new CallRefusedException(failure instanceof Failure.Threw threw ? ofThisNode(threw, task) : failure);
+    }
+
+    /// The exception of another process, as if the call had thrown it here.
+    static Failure.Threw ofThisNode(Failure.Threw threw, Execution call) {
+        ThrowableData thrown = threw.thrown().decodedBy(call.values()).withHop(call.node(), call.attempt(), call.id());
+        return new Failure.Threw(thrown, call.node());
     }
 }

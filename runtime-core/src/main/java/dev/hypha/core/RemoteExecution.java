@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.MissingChild;
 import dev.hypha.core.internal.callee.CallMemory;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
@@ -173,7 +174,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
 
     @Override
     void failed(Failure why) {
-        if (!why.mayHaveRun() && !replaced) {
+        if (!MissingChild.mayHaveRun(why, id()) && !replaced) {
             session.forgetTask(sequence);
         }
         @Nullable CheckpointFrame made = checkpoints;

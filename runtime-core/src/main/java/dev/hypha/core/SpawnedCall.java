@@ -6,6 +6,7 @@ import dev.hypha.Outcome.Failed;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.bridge.MissingChild;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.CallerState.Event;
@@ -196,7 +197,7 @@ sealed class SpawnedCall<R> extends ChildCall<R>
 
     /// Handles an attempt that ended without a result.
     void attemptFailed(Failure failure, Object source) {
-        long before = applyAt(source, failure.mayHaveRun() ? Event.RUN : Event.NOT_RUN);
+        long before = applyAt(source, MissingChild.mayHaveRun(failure, id()) ? Event.RUN : Event.NOT_RUN);
         if (before != CallerState.REFUSED && !CallerState.hasEnded(before)) {
             leaveNode();
             new FailedAttempt(this, ThrownFields.decodedBy(origin().results(), failure), source, before).follow();

@@ -46,6 +46,7 @@ final class Waiting {
                                 .map(limit ->
                                         ", of which the node runs " + limit.calls() + " at once: " + limit.reason())
                                 .orElse("");
+            case CHILD -> "it waits until a child process of its class has started, or has ended its call";
             case PROCESSOR -> processor();
             case SLOT -> slot(NodeLoad.slotsOf(queue));
         };

@@ -51,6 +51,11 @@ public interface CallHost {
     /// The call that this thread executes, whose function is a [dev.hypha.spi.ProcessFunction].
     RelayedCall relay();
 
+    /// Lets calls of a [dev.hypha.spi.ProcessFunction] wait in the queue until they get a child.
+    ///
+    /// @return what the supply runs, without holding a lock, when a child has become ready or has ended
+    Runnable supplyChildren(ChildSupply supply);
+
     /// Whether the rules of `docs/semantics.md` give a call another attempt after its function threw.
     ///
     /// @param made the number of attempts so far

@@ -1,10 +1,6 @@
 package dev.hypha.core.internal.bridge;
 
 import dev.hypha.Failure;
-import dev.hypha.ThrowableData;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Marks the failure of a call that has found the heap full beside other calls. Its node runs fewer of them now, so an
 /// idempotent call runs again without using an attempt. The mark is a suppressed exception, which older nodes only
@@ -16,27 +12,10 @@ public final class CrowdedHeap {
     private CrowdedHeap() {}
 
     public static Failure.Threw mark(Failure.Threw failure) {
-        ThrowableData thrown = failure.thrown();
-        ThrowableData note = new ThrowableData(
-                TYPE,
-                "other calls shared the heap, and the node now runs fewer at once",
-                List.of(),
-                Optional.empty(),
-                List.of());
-        return new Failure.Threw(
-                new ThrowableData(
-                        thrown.type(),
-                        thrown.message(),
-                        thrown.frames(),
-                        thrown.cause(),
-                        Stream.concat(Stream.of(note), thrown.suppressed().stream())
-                                .toList()),
-                failure.node());
+        return FailureNotes.add(failure, TYPE, "other calls shared the heap, and the node now runs fewer at once");
     }
 
     public static boolean isMarked(Failure failure) {
-        return failure instanceof Failure.Threw threw
-                && threw.thrown().suppressed().stream()
-                        .anyMatch(each -> each.type().equals(TYPE));
+        return FailureNotes.has(failure, note -> note.type().equals(TYPE));
     }
 }

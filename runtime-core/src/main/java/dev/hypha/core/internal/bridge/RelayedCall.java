@@ -3,6 +3,7 @@ package dev.hypha.core.internal.bridge;
 import dev.hypha.Failure;
 import dev.hypha.TaskContext;
 import dev.hypha.codec.CatalogueSet;
+import dev.hypha.spi.ProcessClass;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import java.nio.ByteBuffer;
@@ -24,15 +25,24 @@ public interface RelayedCall {
 
     TaskContext task();
 
+    /// Takes the child that the queue has reserved. If an interceptor invokes the function again, it waits for another.
+    ChildSupply.Lease takeChild(ProcessClass owner) throws InterruptedException;
+
+    /// The units of all named resources that the call holds.
+    Map<String, List<Integer>> units();
+
     /// How long the function may run, from [#begins] to [#returned].
     Optional<Duration> timeLimit();
 
     /// How long the call may take to stop before it is abandoned.
     Duration cancelGrace();
 
-    void begins();
+    /// Starts the time limit, with some extra time.
+    void begins(Duration extra);
 
     void returned();
+
+    boolean hasExceededTimeLimit();
 
     /// Records where the function is, for operators and for the failure at its time limit.
     void isAt(List<StackTraceElement> stack);

@@ -22,6 +22,10 @@ public final class NodeSearch {
     private volatile boolean hasNodeLeft;
     private volatile @Nullable NodeId nextNode;
 
+    // For a call that waits for a child process.
+    private volatile long queuedNanos;
+    private volatile int impatientMoves;
+
     /// Null until the call has to wait for a node.
     private @Nullable Timeout timeout;
 
@@ -72,6 +76,20 @@ public final class NodeSearch {
     /// Names the node for which the call is taken back. It is asked first.
     public void directTo(NodeId node) {
         nextNode = node;
+    }
+
+    /// Records that a call with a child process begins to wait at a node.
+    @SuppressWarnings("NonAtomicVolatileUpdate") // a call waits at one node at a time
+    public void queued(long now) {
+        if (queuedNanos != 0 && isImpatient(now)) {
+            impatientMoves++;
+        }
+        queuedNanos = now;
+    }
+
+    /// Whether it has waited there for its [patience][WarmNodes#patienceNanos].
+    public boolean isImpatient(long now) {
+        return now - queuedNanos >= WarmNodes.patienceNanos(impatientMoves);
     }
 
     /// Returns the node of [#directTo], if any, and forgets it.

@@ -27,7 +27,14 @@ public abstract class ChildProcess {
         this.memoryBytes = memoryBytes;
     }
 
-    /// Lets a healthy child clean up before it is killed. May block for seconds.
+    /// Waits, on a thread of the pool, until the child can serve a borrower.
+    ///
+    /// @return false if it never will
+    protected boolean awaitReady() {
+        return true;
+    }
+
+    /// Lets a healthy child clean up before it is killed. May block.
     protected void askToEnd() {}
 
     /// Called once, when the process has ended and its folder is still there.

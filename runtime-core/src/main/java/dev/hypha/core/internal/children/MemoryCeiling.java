@@ -11,8 +11,7 @@ import java.util.function.LongSupplier;
 /// Kubernetes kills them all. Children with a budget fit beside the JVM's largest heap, so the others give way.
 /// Thread safe.
 final class MemoryCeiling {
-    static final MemoryCeiling OF_THIS_JVM = new MemoryCeiling(
-            totalBytes(), () -> ResidentMemory.of(ProcessHandle.current().pid()));
+    static final MemoryCeiling OF_THIS_JVM = new MemoryCeiling(totalBytes(), ResidentMemory::ofThisProcess);
 
     /// For the kernel, for mapped code, and for what the processes take between two looks.
     private static final long MARGIN_BYTES = 64 << 20;

@@ -19,6 +19,11 @@ public final class ResidentMemory {
 
     private ResidentMemory() {}
 
+    /// Returns 0 on Windows.
+    public static long ofThisProcess() {
+        return of(ProcessHandle.current().pid());
+    }
+
     /// Returns 0 if the process has ended, and on Windows.
     static long of(long pid) {
         if (!HAS_PROC) {

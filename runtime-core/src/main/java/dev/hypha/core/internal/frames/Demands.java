@@ -58,9 +58,9 @@ public record Demands(Map<String, Long> resources, boolean rejecting, List<Toler
                 : NONE;
     }
 
-    /// These demands with what a child process takes. A caller with another jar of the application may not know that.
+    /// These demands with at least what a child process takes. A caller with another jar may not know that.
     public Demands withChildOf(ProcessClass owner) {
-        if (resources.getOrDefault(NeedResources.PROCESS_MEMORY, 0L) == owner.memoryBytes()) {
+        if (resources.getOrDefault(NeedResources.PROCESS_MEMORY, 0L) >= owner.memoryBytes()) {
             return this;
         }
         Map<String, Long> all = new TreeMap<>(resources);

@@ -39,6 +39,7 @@ public final class CallQueue<C> {
     private final int length;
     private final Effects<C> effects;
     private final Predicate<C> isReady;
+    private final ChildGate<C> children;
     private final Offers offers;
     private final Consents<C> consents;
     private final Stalls<C> stalls;
@@ -49,8 +50,14 @@ public final class CallQueue<C> {
     /// The call whose grant a full heap has interrupted, if any.
     private @Nullable Ticket<C> chosen;
 
-    /// @param isReady the conditions that the node keeps itself; it must advance the queue when one becomes true
     public CallQueue(Capacity capacity, Effects<C> effects, Readings readings, Predicate<C> isReady) {
+        this(capacity, effects, readings, isReady, ChildGate.open());
+    }
+
+    /// @param isReady the conditions that the node keeps itself; it must advance the queue when one becomes true
+    public CallQueue(
+            Capacity capacity, Effects<C> effects, Readings readings, Predicate<C> isReady, ChildGate<C> children) {
+        this.children = children;
         this.length = capacity.length;
         this.effects = effects;
         this.isReady = isReady;
@@ -85,12 +92,13 @@ public final class CallQueue<C> {
         return ticket.state != Ticket.State.OVER;
     }
 
-    /// Processors and the limits of functions reject no call for which the node has a slot and the resources.
+    /// Processors, children and the limits of functions reject no call for which the node has a slot and the resources.
     private boolean isRejected(Ticket<C> ticket, Line<C> line, boolean rejecting) {
         boolean isShort = line.obstacle == Obstacle.RESOURCES || resources.areShortFor(ticket);
-        if (rejecting
-                && (isShort
-                        || (ticket.isDeclared() && (line.obstacle.meansBusy() || !processors.admit(ticket, false))))) {
+        boolean isBusy = line.obstacle == Obstacle.CHILD
+                ? line.size() > processors.roomForLong(ticket.weight())
+                : line.obstacle.meansBusy();
+        if (rejecting && (isShort || (ticket.isDeclared() && (isBusy || !processors.admit(ticket, false))))) {
             return true;
         }
         return lines.size() > length
@@ -151,6 +159,9 @@ public final class CallQueue<C> {
 
     private void revoke(Ticket<C> ticket, long now) {
         granted.remove(ticket);
+        if (ticket.needs.reserves()) {
+            children.release(ticket.call);
+        }
         if (ticket.hasSlot) {
             ticket.hasSlot = false;
             slots.giveBackUnused();
@@ -195,7 +206,12 @@ public final class CallQueue<C> {
             slotsClaimed += obstacle == Obstacle.SLOT
                     ? slots.limit()
                     : obstacle == Obstacle.FUNCTION_LIMIT ? limits.startingSoon(line) : 0;
-            if (obstacle != Obstacle.NOT_READY
+            line.childrenComing = obstacle == Obstacle.CHILD ? prepareChildren(inOrder, line, next) : 0;
+            if (line.childrenComing > 0) {
+                resources.claim(next, line.childrenComing);
+                line.keepTurn();
+            } else if (obstacle != Obstacle.CHILD
+                    && obstacle != Obstacle.NOT_READY
                     && obstacle != Obstacle.CONSENT
                     && resources.claim(next, line.size())
                     && obstacle == Obstacle.RESOURCES) {
@@ -209,7 +225,22 @@ public final class CallQueue<C> {
         return false;
     }
 
-    /// Checks all conditions of a start. The slot comes last, because quick calls take slots at any moment.
+    /// Asks for as many children as calls of a line could start now.
+    ///
+    /// @return for how many of its calls one is on its way
+    private int prepareChildren(List<Line<C>> inOrder, Line<C> line, Ticket<C> next) {
+        int ahead = 0;
+        for (Line<C> each : inOrder.subList(0, inOrder.indexOf(line))) {
+            ahead += each.first().needs.sharesChildrenWith(next.needs) ? each.childrenComing : 0;
+        }
+        int room = Math.min(processors.roomForLong(Math.max(1, next.weight())), slots.free());
+        int own = line.countLike(
+                next, Math.min(Math.min(room, resources.roomFor(next)), limits.room(next.function, next.needs)));
+        return Math.clamp(children.prepare(next.call, Math.max(1, Math.min(ahead + own, room))) - ahead, 0, own);
+    }
+
+    /// Checks all conditions of a start. The slot comes late, because quick calls take slots at any moment. Only a call
+    /// that lacks nothing else has a child started.
     ///
     /// @return null if the call is chosen
     private @Nullable Obstacle tryChoose(Ticket<C> ticket, boolean isProcessorClaimed, long slotsClaimed, long now) {
@@ -230,6 +261,12 @@ public final class CallQueue<C> {
         }
         if (ticket.needs.slot() && !slots.takeOrWant(slotsClaimed)) {
             return Obstacle.SLOT;
+        }
+        if (ticket.needsChild() && !children.take(ticket.call)) {
+            if (ticket.needs.slot()) {
+                slots.giveBackUnused();
+            }
+            return Obstacle.CHILD;
         }
         ticket.hasSlot = ticket.needs.slot();
         chosen = ticket;
@@ -277,8 +314,11 @@ public final class CallQueue<C> {
         advance(now);
         resources.clearClaims();
         for (Ticket<C> each : stalls.escape(lines.all(), activities, now)) {
-            if (tryChoose(each, false, 0, now) == null) {
+            @Nullable Obstacle obstacle = tryChoose(each, false, 0, now);
+            if (obstacle == null) {
                 grantChosen(now);
+            } else if (obstacle == Obstacle.CHILD) {
+                var _ = children.prepare(each.call, 1);
             }
         }
         for (Line<C> each : lines.all()) {

@@ -57,7 +57,11 @@ final class Consents<C> {
         }
     }
 
+    /// A pulled call would go back to its store, only to be pulled again, so it stays while its child starts.
     private static int reportedMax(Line<?> line) {
+        if (line.key.caller().kind == Caller.Kind.STORE && line.childrenComing > 0) {
+            return 0;
+        }
         return line.key.caller().kind == Caller.Kind.OWN ? OWN_REPORTED_MAX : Integer.MAX_VALUE;
     }
 

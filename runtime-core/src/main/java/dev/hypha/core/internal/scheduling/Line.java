@@ -38,6 +38,9 @@ final class Line<C> {
     /// What the last decision has found for the first call.
     Obstacle obstacle = Obstacle.SLOT;
 
+    /// For how many of its calls the last decision has found a child process on its way.
+    int childrenComing;
+
     // How many calls have arrived, when the first, and when the last of each group of a burst.
     int arrivals;
     long firstArrivalNanos;
@@ -65,6 +68,17 @@ final class Line<C> {
 
     int size() {
         return tickets.size();
+    }
+
+    /// How many calls from the first on need the same as one of them, which counts in any case.
+    int countLike(Ticket<C> ticket, long most) {
+        int count = 0;
+        for (var all = tickets.iterator(); count < most && all.hasNext(); count++) {
+            if (!all.next().needs.equals(ticket.needs)) {
+                break;
+            }
+        }
+        return Math.max(1, count);
     }
 
     /// One of the calls that have the priority of the first.

@@ -2,6 +2,7 @@ package dev.hypha.core.internal.scheduling;
 
 import dev.hypha.spi.NeedResources;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What a call declares.
@@ -35,13 +36,20 @@ public record Needs(
     }
 
     /// Whether it says exactly how many such calls run at once.
-    boolean hasMaxPerNode() {
+    public boolean hasMaxPerNode() {
         for (String each : resources.keySet()) {
             if (NeedResources.isLimit(each)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /// Whether two calls can use the same child processes.
+    boolean sharesChildrenWith(Needs other) {
+        return Objects.equals(processClass, other.processClass)
+                && Objects.equals(
+                        resources.get(NeedResources.PROCESS_MEMORY), other.resources.get(NeedResources.PROCESS_MEMORY));
     }
 
     /// A small child would otherwise wait behind the next large parent, which waits for the memory of its parent.

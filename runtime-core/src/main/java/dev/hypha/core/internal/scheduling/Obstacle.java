@@ -11,7 +11,9 @@ public enum Obstacle {
     /// The [ConcurrencyLimit] of its function.
     FUNCTION_LIMIT,
     PROCESSOR,
-    SLOT;
+    SLOT,
+    /// A child process that is ready for it.
+    CHILD;
 
     /// Whether callers take the node for full, and place such calls elsewhere. Otherwise it is only busy.
     public boolean meansFull() {
@@ -19,6 +21,6 @@ public enum Obstacle {
     }
 
     public boolean meansBusy() {
-        return this == FUNCTION_LIMIT || this == PROCESSOR;
+        return this == FUNCTION_LIMIT || this == PROCESSOR || this == CHILD;
     }
 }

@@ -12,7 +12,7 @@ public record ProcessTurn(long begunNanos, int calls) {
     /// Between these times, a turn ends when so many calls have shared its start.
     private static final int CALLS = 40;
 
-    /// The time counts from the second call, because the first has waited for the JVM.
+    /// The time counts from the second call, because the first is slow in a new JVM.
     public ProcessTurn withCall(long now) {
         return new ProcessTurn(calls <= 1 ? now : begunNanos, calls + 1);
     }

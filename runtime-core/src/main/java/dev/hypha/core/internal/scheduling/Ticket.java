@@ -113,6 +113,10 @@ public final class Ticket<C> {
         return needs.slot() && (function.computes() || isDeclared());
     }
 
+    public boolean needsChild() {
+        return needs.processClass() != null;
+    }
+
     boolean needsTurn() {
         return needs.slot() && function.quick.needTurns();
     }

@@ -33,6 +33,7 @@ public final class ChildMain {
 
     private final Parent parent;
     private final Setup setup;
+    private final long memoryBytes;
     private final ChildCode code;
     private final SharedFiles shared;
     private final ChildTask.Surroundings surroundings;
@@ -44,9 +45,11 @@ public final class ChildMain {
     private ChildMain(Parent parent, ChildCode code) throws IOException {
         this.parent = parent;
         this.code = code;
-        this.setup = Setup.read(parent.nextRequest());
+        Message first = parent.nextRequest();
+        this.setup = Setup.read(first);
+        this.memoryBytes = first.body().readLong();
         this.shared = new SharedFiles(parent, code.values);
-        this.surroundings = new ChildTask.Surroundings(setup.node(), parent, code.values, shared, cancellation);
+        this.surroundings = new ChildTask.Surroundings(setup, parent, code.values, shared, cancellation);
     }
 
     /// Runs the child.
@@ -86,7 +89,7 @@ public final class ChildMain {
                     "HYP-PROC-002 " + code.name() + " cannot be set up in its process: " + cause, e)));
             return;
         }
-        Wear wear = new Wear();
+        Wear wear = new Wear(memoryBytes);
         parent.answer(parent.encode(Kind.READY, _ -> {}));
         while (serveNext(begun, wear)) {
             running = null;

@@ -17,6 +17,7 @@ import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.processes.internal.link.CallHeader;
 import dev.hypha.processes.internal.link.Message.Kind;
 import dev.hypha.processes.internal.link.MessageWriter;
+import dev.hypha.processes.internal.link.Setup;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
@@ -34,7 +35,7 @@ import org.slf4j.MDC;
 final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable {
     /// What all calls of a child share.
     record Surroundings(
-            NodeId node, Parent parent, ValueCodec values, SharedFiles shared, ChildCancellation cancellation) {}
+            Setup setup, Parent parent, ValueCodec values, SharedFiles shared, ChildCancellation cancellation) {}
 
     private final ProcessFunction<?, ?> function;
     private final CallHeader header;
@@ -119,7 +120,7 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
 
     @Override
     public NodeId node() {
-        return child.node;
+        return child.setup.node();
     }
 
     @Override
@@ -164,6 +165,17 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
     public Process start(ProcessBuilder program) throws IOException {
         hasPrograms = true;
         return programs.start(program);
+    }
+
+    @Override
+    public List<Integer> units(String resource) {
+        return header.units().getOrDefault(resource, List.of());
+    }
+
+    /// The child's own variable may be a selection already.
+    @Override
+    public String visibleDevices(String resource) {
+        return child.setup.devices().select(resource, units(resource));
     }
 
     @Override

@@ -19,6 +19,13 @@ final class Wear {
     /// A heap that has grown stays resident, and the native code of a later call would lack that memory.
     private long shrinkAtBytes = jvm.totalMemory() + jvm.maxMemory() / 8;
 
+    private final NativeGarbage nativeGarbage;
+
+    /// @param memoryBytes the limit of the child
+    Wear(long memoryBytes) {
+        this.nativeGarbage = new NativeGarbage(memoryBytes);
+    }
+
     /// Returns why a child should be replaced after an error of its function.
     static Optional<String> of(Throwable thrown) {
         return thrown instanceof OutOfMemoryError || thrown instanceof ExceptionInInitializerError
@@ -39,6 +46,7 @@ final class Wear {
             }
             collectAtBytes = Math.max(fullBytes, keptBytes + (jvm.maxMemory() - keptBytes) / 3);
         }
+        nativeGarbage.collectIfGrown();
         if (calls % CALLS_PER_COUNT_OF_FILES == 0
                 && ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 && system.getOpenFileDescriptorCount() > system.getMaxFileDescriptorCount() / 2) {

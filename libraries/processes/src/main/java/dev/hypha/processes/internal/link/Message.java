@@ -17,7 +17,7 @@ public record Message(Kind kind, WireReader body) {
     public enum Kind {
         // From the node, on the first link.
 
-        /// A [Setup]. The answer is `READY` or `FAILURE`.
+        /// A [Setup], and the limit of the child's memory. The answer is `READY` or `FAILURE`.
         SETUP,
         /// A [CallHeader] and the arguments. The answer is `RESULT` or `FAILURE`.
         CALL,

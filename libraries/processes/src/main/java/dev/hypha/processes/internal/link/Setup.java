@@ -2,10 +2,12 @@ package dev.hypha.processes.internal.link;
 
 import dev.hypha.NodeId;
 import dev.hypha.spi.WireReader;
+import dev.hypha.spi.internal.VisibleDevices;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// What a new child needs to know.
 ///
@@ -15,6 +17,7 @@ import java.util.Map;
 /// @param codecs the class names of wire codecs
 /// @param properties the node's system properties, including those that its program has set
 /// @param logLevel the lowest one whose lines the node wants
+/// @param devices those of the node
 public record Setup(
         NodeId node,
         List<Loader> loaders,
@@ -23,7 +26,8 @@ public record Setup(
         List<String> codecs,
         Map<String, String> settings,
         Map<String, String> properties,
-        Level logLevel) {
+        Level logLevel,
+        VisibleDevices devices) {
     /// A class loader.
     ///
     /// @param type the class of a [dev.hypha.spi.internal.CopyableLoader], or else `URLClassLoader`
@@ -43,6 +47,7 @@ public record Setup(
         out.writeMap(settings);
         out.writeMap(properties);
         out.writeString(logLevel.name());
+        out.writeString(devices.listed().orElse(null));
     }
 
     public static Setup read(Message message) {
@@ -59,6 +64,7 @@ public record Setup(
                 message.readTexts(),
                 message.readMap(),
                 message.readMap(),
-                Level.valueOf(in.readText()));
+                Level.valueOf(in.readText()),
+                new VisibleDevices(Optional.ofNullable(in.readString())));
     }
 }

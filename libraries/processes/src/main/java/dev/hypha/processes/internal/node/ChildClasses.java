@@ -7,6 +7,7 @@ import dev.hypha.processes.internal.link.LogLine;
 import dev.hypha.processes.internal.link.Setup;
 import dev.hypha.spi.ProcessClass;
 import dev.hypha.spi.internal.CopyableLoader;
+import dev.hypha.spi.internal.VisibleDevices;
 import java.io.File;
 import java.net.URI;
 import java.net.URL;
@@ -75,7 +76,8 @@ final class ChildClasses {
                 code.settings(),
                 System.getProperties().stringPropertyNames().stream()
                         .collect(Collectors.toMap(name -> name, name -> System.getProperty(name, ""))),
-                LogLine.levelOf(LoggerFactory.getLogger(owner.name())));
+                LogLine.levelOf(LoggerFactory.getLogger(owner.name())),
+                VisibleDevices.ofThisProcess());
     }
 
     /// Hypha's libraries have hundreds of types, which would slow each start. Those in the class's own signatures come

@@ -10,12 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The command that starts the children of a class.
+/// The command that starts the children of a class that have one shape.
 final class ChildCommand {
     /// What a JVM takes beside its heap, before any native code.
     private static final long JVM_BYTES = 64 << 20;
@@ -24,12 +27,18 @@ final class ChildCommand {
     private static final Pattern INHERITED = Pattern.compile(
             "-D(?!com\\.sun\\.management\\.|jdk\\.module\\.)|--add-modules=jdk\\.|--enable-preview|-Xss|-[ed]a\\b");
 
+    private static final Pattern HEAP = Pattern.compile("^(?:-xmx|-xx:maxheapsize=)(\\d{1,18})([kmgt]?)$");
+
     private final List<String> options = new ArrayList<>();
     private final ProcessClass owner;
+    private final ChildVariables variables;
+    private final int processors;
 
-    ChildCommand(ProcessClass owner) {
+    ChildCommand(ProcessClass owner, ChildVariables variables, ChildShape shape) {
         this.owner = owner;
-        long heapBytes = (owner.memoryBytes() - JVM_BYTES) / 5 * 3;
+        this.variables = variables;
+        this.processors = shape.processors().orElse(1);
+        long heapBytes = (shape.memoryBytes() - JVM_BYTES) / 5 * 3;
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(each -> INHERITED.matcher(each).lookingAt())
                 .forEach(options::add);
@@ -51,10 +60,25 @@ final class ChildCommand {
                 "-Dslf4j.internal.verbosity=WARN"));
         options.addAll(JvmDefaults.localeOptions());
         if (owner.javaOptions().stream().noneMatch(each -> each.matches("-XX:\\+Use\\w+GC"))) { // two are an error
-            long youngMegabytes = Math.min((heapBytes >> 20) / 8, 64);
-            options.addAll(
-                    List.of("-XX:+UseSerialGC", "-Xmn" + youngMegabytes + "m", "-Xms" + (youngMegabytes + 8) + "m"));
+            long heapMegabytes = Math.min(heapBytes, declaredHeapBytes().orElse(heapBytes)) >> 20;
+            long youngMegabytes = Math.clamp(heapMegabytes / 8, 1, 64);
+            options.addAll(List.of(
+                    "-XX:+UseSerialGC",
+                    "-Xmn" + youngMegabytes + "m",
+                    "-Xms" + Math.min(youngMegabytes + 8, heapMegabytes) + "m"));
         }
+        if (owner.limitsThreads()) {
+            options.add("-XX:ActiveProcessorCount=" + processors);
+        }
+    }
+
+    /// The JVM does not start if the initial heap exceeds this.
+    private Optional<Long> declaredHeapBytes() {
+        return owner.javaOptions().reversed().stream()
+                .flatMap(each -> HEAP.matcher(each.toLowerCase(Locale.ROOT)).results())
+                .map(each -> Long.parseLong(each.group(1))
+                        << (each.group(2).isEmpty() ? 0 : 10 * ("kmgt".indexOf(each.group(2)) + 1)))
+                .findFirst();
     }
 
     /// Asks the module itself, because the manifest of a jar can open it too.
@@ -70,7 +94,7 @@ final class ChildCommand {
     }
 
     /// Starts a child in the working folder of the node, with an empty standard input.
-    Process start(Path folder, Path socket) throws IOException {
+    Process start(Path folder, Path socket, Map<String, List<Integer>> units) throws IOException {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
         List<String> command = new ArrayList<>(ProcessSessions.commandPrefix());
         command.addAll(List.of(
@@ -82,6 +106,7 @@ final class ChildCommand {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         builder.environment().put("TMPDIR", temporary.toString());
+        variables.addTo(builder.environment(), processors, units);
         Process process = builder.start();
         process.getOutputStream().close();
         return process;

@@ -1,109 +1,133 @@
 package dev.hypha.processes.internal.node;
 
 import dev.hypha.Failure;
-import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.bridge.RelayedCall;
-import dev.hypha.core.internal.children.ChildKind;
 import dev.hypha.processes.ProcessEndedException;
 import dev.hypha.processes.internal.link.Setup;
-import dev.hypha.spi.MemorySizes;
-import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.ProcessClass;
 import dev.hypha.spi.ProcessFunction;
-import dev.hypha.spi.internal.Durations;
-import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the calls of one class in its children.
-final class ClassChildren implements ClassRunner, ChildKind<FunctionProcess> {
+final class ClassChildren implements ClassRunner {
+    /// Callers choose the sizes of children, so shapes without one are forgotten beyond this number.
+    private static final int SHAPES_KEPT = 256;
+
     final ProcessService service;
     final ProcessClass owner;
-    final RelayedCall.Code code;
-    final Setup setup;
+    final ChildVariables variables;
 
-    private final ChildCommand command;
+    private final Supplier<RelayedCall.Code> code;
+    private final Map<ChildShape, SimilarChildren> kinds = new ConcurrentHashMap<>();
+    private final Map<Long, FirstCalls> firstCalls = new ConcurrentHashMap<>();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private final FailedStarts failedStarts = new FailedStarts();
+    private volatile @Nullable Description description;
 
-    ClassChildren(ProcessService service, ProcessClass owner, RelayedCall first) {
+    /// What all children of the class are told.
+    record Description(RelayedCall.Code code, Setup setup) {}
+
+    ClassChildren(ProcessService service, ProcessClass owner, Supplier<RelayedCall.Code> code) {
         this.service = service;
         this.owner = owner;
-        this.code = first.code();
-        this.setup = ChildClasses.setup(owner, code, first.task().node());
-        this.command = new ChildCommand(owner);
-        if (owner.memoryBytes() > service.settings.budgetBytes()) { // the pool would wait for ever
-            throw cannotStart("it takes " + MemorySizes.text(owner.memoryBytes()) + ", and the node has "
-                    + MemorySizes.text(service.settings.budgetBytes()) + " for children; raise -D"
-                    + NeedResources.PROCESS_MEMORY);
+        this.code = code;
+        this.variables = new ChildVariables(owner);
+    }
+
+    /// Is made for the first child, on its thread, because that takes too long for the lock of the queue.
+    synchronized Description description() {
+        @Nullable Description known = description;
+        if (known == null) {
+            RelayedCall.Code found = code.get();
+            known = new Description(
+                    found,
+                    ChildClasses.setup(owner, found, service.settings.node().id()));
+            description = known;
         }
+        return known;
+    }
+
+    SimilarChildren childrenFor(ChildSupply.Order order) {
+        ChildShape shape = ChildShape.of(owner, variables, order.resources());
+        @Nullable SimilarChildren kind = kinds.get(shape);
+        if (kind == null) {
+            if (kinds.size() >= SHAPES_KEPT) {
+                kinds.values().removeIf(each -> !service.pool.has(each));
+            }
+            kind = kinds.computeIfAbsent(shape, _ -> new SimilarChildren(this, shape));
+        }
+        return kind;
     }
 
     @Override
     public <A> @Nullable Object run(RelayedCall call, ProcessFunction<A, ?> function, A arguments)
             throws InterruptedException {
-        while (true) {
-            FunctionProcess child = borrow(call);
+        FunctionProcess child = ((SimilarChildren.Reserved) call.takeChild(owner)).child();
+        try {
             try {
-                awaitReady(child, call);
-                @Nullable Object result = new Exchange(child, call).run(function, arguments);
-                return function.traits().awaited() ? CompletableFuture.completedFuture(result) : result;
-            } catch (IOException e) {
-                Death death = child.death();
-                // Arguments that do not fit would end one idle child after the other.
-                if (!child.diedIdle() || death.reason() == ProcessEndedException.Reason.OUT_OF_MEMORY) {
-                    throw death.asException(owner, child.lastOutput());
-                }
-            } finally {
-                child.release();
+                return runIn(child, call, function, arguments);
+            } catch (Unproven first) {
+                call.returned(); // its time limit begins again
+                call.task().cancellation().throwIfRequested();
+                child = child.renew().orElseThrow(() -> first.outcome);
+                return runIn(child, call, function, arguments);
             }
+        } catch (Unproven second) {
+            throw second.outcome;
+        } finally {
+            child.release();
         }
     }
 
-    private FunctionProcess borrow(RelayedCall call) throws InterruptedException {
+    private <A> @Nullable Object runIn(
+            FunctionProcess child, RelayedCall call, ProcessFunction<A, ?> function, A arguments)
+            throws InterruptedException, Unproven {
+        boolean isUsed = !child.isFresh();
+        boolean mayRunAgain = isUsed && function.traits().idempotent();
+        FirstCalls first = firstCalls.computeIfAbsent(function.id(), _ -> new FirstCalls(function.name()));
         try {
-            return service.pool.borrow(this, ChronoUnit.FOREVER.getDuration()).orElseThrow();
-        } catch (FailedStarts.Paused e) {
-            throw call.endWith(e.failure());
-        } catch (IOException | UncheckedIOException e) {
-            throw cannotStart(e + "; it needs a folder that it can write, processes.folder, and room for a process");
-        }
-    }
-
-    /// If the call is stopped meanwhile, the next one goes on waiting. Otherwise no call with a short deadline would
-    /// ever find a model loaded.
-    private void awaitReady(FunctionProcess child, RelayedCall call) throws InterruptedException {
-        if (child.isReady()) {
-            return;
-        }
-        Optional<Failure> failure;
-        try {
-            failure = child.awaitReady();
+            @Nullable Object result = new Exchange(child, call, first).run(function, arguments);
+            return function.traits().awaited() ? CompletableFuture.completedFuture(result) : result;
+        } catch (Exchange.Failed failed) {
+            RuntimeException outcome = call.endWith(failed.failure);
+            if (mayRunAgain
+                    && failed.failure instanceof Failure.Threw threw
+                    && threw.thrown().isOrWasCausedBy(OutOfMemoryError.class.getName())) {
+                child.condemn(EndReason.REPLACED, "a call threw " + OutOfMemoryError.class.getName());
+                throw new Unproven(outcome);
+            }
+            throw outcome;
         } catch (IOException e) {
-            failure = failureOf(child.death().atStart().asException(owner, child.lastOutput()));
-        } catch (TimeoutException e) {
-            failure = failureOf(cannotStart("it was not ready after " + Durations.text(service.settings.startTimeout())
-                    + "; if its constructor takes so long, raise processes.start-timeout"));
+            Death death = child.death();
+            boolean lackedMemory = death.reason() == ProcessEndedException.Reason.OUT_OF_MEMORY;
+            RuntimeException outcome = (lackedMemory && !mayRunAgain ? death.afterCalls(child.earlierCalls()) : death)
+                    .asException(owner, child.lastOutput());
+            // Arguments that do not fit end a child before it has taken their call.
+            if (lackedMemory ? mayRunAgain || (isUsed && child.diedIdle()) : child.diedIdle()) {
+                throw new Unproven(outcome);
+            }
+            throw outcome;
         }
-        if (failure.isPresent()) {
-            child.condemn(
-                    EndReason.START_FAILED,
-                    failure.get() instanceof Failure.Threw threw
-                            ? threw.thrown().message().replaceFirst("^HYP-\\S+ ", "")
-                            : failure.get().message());
-            failedStarts.add(failure.get());
-            throw call.endWith(failure.get());
+    }
+
+    /// A failure for which the past of its child may be to blame, so that a fresh child must decide.
+    private static final class Unproven extends Exception {
+        private static final long serialVersionUID = 1;
+
+        /// Ends the call if no such child starts.
+        final RuntimeException outcome;
+
+        Unproven(RuntimeException outcome) {
+            super(null, null, false, false);
+            this.outcome = outcome;
         }
-        failedStarts.clear();
     }
 
     void wornByOneCall(String why) {
@@ -116,41 +140,8 @@ final class ClassChildren implements ClassRunner, ChildKind<FunctionProcess> {
         }
     }
 
-    private Optional<Failure> failureOf(RuntimeException thrown) {
-        return Optional.of(new Failure.Threw(ThrowableData.of(thrown), setup.node()));
-    }
-
-    private IllegalStateException cannotStart(String why) {
-        return new IllegalStateException("HYP-PROC-002 the process of " + owner.name() + " cannot start: " + why);
-    }
-
-    @Override
-    public long memoryBytes() {
-        return owner.memoryBytes();
-    }
-
-    /// While starts fail, calls wait for a child that works, if there is one.
-    @Override
-    public int childrenMax() {
-        return failedStarts.isPaused() ? 1 : service.settings.processors();
-    }
-
-    @Override
-    public FunctionProcess start() throws IOException {
-        failedStarts.throwIfPaused();
-        Path folder = Files.createTempDirectory(service.folders.path(), "");
-        ChildSocket socket = new ChildSocket(code.values());
-        try {
-            return new FunctionProcess(this, command.start(folder, socket.listenIn(folder)), folder, socket);
-        } catch (IOException | RuntimeException e) {
-            socket.close();
-            NodeFolder.deleteTree(folder);
-            throw e;
-        }
-    }
-
     @Override
     public void close() {
-        service.pool.endAll(this::equals);
+        service.pool.endAll(kind -> equals(kind.family()));
     }
 }

@@ -53,6 +53,17 @@ record Death(Reason reason, String detail, List<StackTraceElement> stack) {
         return new Death(reason, detail + " before it was ready for calls", stack);
     }
 
+    /// Says that a lack of memory does not convict the input of a call that cannot run again.
+    Death afterCalls(int calls) {
+        return calls == 0
+                ? this
+                : new Death(
+                        reason,
+                        detail + ". Its " + (calls == 1 ? "earlier call" : calls + " earlier calls")
+                                + " may have taken a part of that, and only an idempotent function runs again in a new process",
+                        stack);
+    }
+
     ProcessEndedException asException(ProcessClass owner, String lastOutput) {
         ProcessEndedException ended = new ProcessEndedException(
                 reason,

@@ -1,6 +1,7 @@
 package dev.hypha.processes.internal.node;
 
 import dev.hypha.Cancellation;
+import dev.hypha.Failure;
 import dev.hypha.Progress;
 import dev.hypha.Shared;
 import dev.hypha.SharedValueException;
@@ -15,6 +16,7 @@ import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.WireReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
@@ -24,19 +26,44 @@ import org.jspecify.annotations.Nullable;
 final class Exchange {
     private final FunctionProcess child;
     private final RelayedCall call;
+    private final FirstCalls firstCalls;
+
+    /// Whether the call has a time limit, and the child has not run its function yet.
+    private boolean isFirst;
+
+    private Duration extra = Duration.ZERO;
+    private long begunNanos;
 
     /// Set when the child is asked to stop.
     private TimeLimit killing = TimeLimit.NONE;
 
-    Exchange(FunctionProcess child, RelayedCall call) {
+    /// The child has answered with a failure.
+    static final class Failed extends Exception {
+        private static final long serialVersionUID = 1;
+
+        final transient Failure failure;
+
+        private Failed(Failure failure) {
+            super(null, null, false, false);
+            this.failure = failure;
+        }
+    }
+
+    Exchange(FunctionProcess child, RelayedCall call, FirstCalls firstCalls) {
+        this.firstCalls = firstCalls;
         this.child = child;
         this.call = call;
     }
 
     /// @throws IOException if the child has died
     /// @throws InterruptedException if the call was stopped, and has no outcome
-    <A> @Nullable Object run(ProcessFunction<A, ?> function, A arguments) throws IOException, InterruptedException {
+    <A> @Nullable Object run(ProcessFunction<A, ?> function, A arguments)
+            throws IOException, InterruptedException, Failed {
         call.task().cancellation().throwIfRequested();
+        isFirst = call.timeLimit().isPresent() && child.meets(function.id());
+        if (isFirst) {
+            extra = firstCalls.extra(call.timeLimit().orElseThrow());
+        }
         child.begin(call.task().id(), encode(function, arguments));
         Message outcome = next();
         while (outcome.kind() != Kind.RESULT && outcome.kind() != Kind.FAILURE) {
@@ -45,7 +72,7 @@ final class Exchange {
         }
         child.answered();
         if (outcome.kind() == Kind.FAILURE) {
-            throw call.endWith(outcome.readFailure());
+            throw new Failed(outcome.readFailure());
         }
         try {
             return function.readResult(outcome.body());
@@ -57,7 +84,7 @@ final class Exchange {
     private <A> ByteBuffer encode(ProcessFunction<A, ?> function, A arguments) {
         try {
             return child.socket.encode(Kind.CALL, out -> {
-                CallHeader.write(function.id(), call, out);
+                CallHeader.write(function.id(), call, extra, out);
                 function.writeArguments(arguments, out);
             });
         } catch (RuntimeException e) {
@@ -88,6 +115,9 @@ final class Exchange {
         killing = TimeLimit.of(call.cancelGrace().dividedBy(2)); // the other half is for the kill
         if (why == Cancellation.Reason.DEADLINE) {
             child.condemn(EndReason.TIMED_OUT, "its call took too long");
+            if (isFirst && call.hasExceededTimeLimit()) {
+                firstCalls.timedOut(extra);
+            }
         } else {
             child.condemn(EndReason.STOPPED, "its call was " + why.name().toLowerCase(Locale.ROOT));
         }
@@ -97,13 +127,27 @@ final class Exchange {
     private void relay(Message message) throws IOException, InterruptedException {
         WireReader in = message.body();
         switch (message.kind()) {
-            case BEGUN -> call.begins();
-            case RETURNED -> call.returned();
+            case BEGUN -> begun();
+            case RETURNED -> returned();
             case STACK -> call.isAt(child.isAt(OutcomeFrame.readStack(in)));
             case PROGRESS -> call.task().report(new Progress(in.readLong(), in.readLong(), in.readText()));
             case CHECKPOINT -> call.keep(in);
             case SHARED -> share(in.readText());
             default -> child.handle(message);
+        }
+    }
+
+    private void begun() {
+        begunNanos = System.nanoTime();
+        call.begins(extra);
+    }
+
+    private void returned() {
+        call.returned();
+        if (isFirst && !call.task().cancellation().isRequested()) {
+            firstCalls.ended(
+                    Duration.ofNanos(System.nanoTime() - begunNanos),
+                    call.timeLimit().orElseThrow());
         }
     }
 

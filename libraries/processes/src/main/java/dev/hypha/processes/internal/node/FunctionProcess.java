@@ -12,6 +12,7 @@ import dev.hypha.processes.internal.link.Message;
 import dev.hypha.processes.internal.link.Message.Kind;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.Durations;
+import dev.hypha.spi.internal.NodeLog;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,24 +20,29 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// One child JVM of a class, from its start to the reason of its end. Only its borrower changes it.
+/// One child JVM of a class, from its start to the reason of its end. Only one thread changes it at a
+/// time: that of its start, of its call, or of its end.
 final class FunctionProcess extends ChildProcess {
     private static final Duration POLL_PERIOD = Duration.ofMillis(50);
-    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
 
     /// Quicker calls share one reading of the memory, which takes about as long as they do.
     private static final long MEASURE_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    final SimilarChildren kind;
+    final Map<String, List<Integer>> units;
     final ChildSocket socket;
 
-    private final ClassChildren kind;
+    private final ClassChildren.Description description;
+    private final Set<Long> functions = new HashSet<>();
     private final OutputTail output;
     private final Instant started = Instant.now();
     private final TimeLimit starting;
@@ -45,6 +51,7 @@ final class FunctionProcess extends ChildProcess {
     private volatile int calls;
     private volatile @Nullable TaskId task;
     private volatile @Nullable Verdict verdict;
+    private volatile Failure.@Nullable Threw startFailure;
     private List<StackTraceElement> stack = List.of();
     private boolean calledExit;
     private long nearlyFullBytes;
@@ -52,39 +59,63 @@ final class FunctionProcess extends ChildProcess {
 
     private record Verdict(EndReason reason, String detail, Optional<TaskId> task) {}
 
-    FunctionProcess(ClassChildren kind, Process process, Path folder, ChildSocket socket) {
+    FunctionProcess(
+            SimilarChildren kind, Map<String, List<Integer>> units, Process process, Path folder, ChildSocket socket) {
         super(process, folder, kind.memoryBytes());
         this.kind = kind;
+        this.units = units;
         this.socket = socket;
-        this.output = OutputTail.of(process, kind.owner.name());
+        this.description = kind.family.description();
+        this.output = OutputTail.of(process, kind.family.owner.name());
         this.starting = TimeLimit.of(kind.service.settings.startTimeout());
-        this.unsentSetup = socket.encode(Kind.SETUP, kind.setup::write);
+        this.unsentSetup = socket.encode(Kind.SETUP, out -> {
+            description.setup().write(out);
+            out.writeLong(kind.memoryBytes());
+        });
     }
 
     // ---- its start
 
-    boolean isReady() {
+    /// Waits until the child has made its object.
+    @Override
+    protected boolean awaitReady() {
+        try {
+            while (!ready && startFailure == null) {
+                awaitSetup();
+            }
+        } catch (IOException | InterruptedException e) {
+            awaitExit(Duration.ofSeconds(1)); // for its own exit code, and not that of the kill
+        }
+        if (ready) {
+            long loadedBytes = measure(); // a model is no leak
+            nearlyFullBytes = loadedBytes + (memoryBytes() - loadedBytes) / 4 * 3;
+            kind.failedStarts.clear();
+        }
         return ready;
     }
 
-    /// Waits until the child has made its object. After an interrupt, it can be called again.
-    ///
-    /// @return why the child could not do that
-    Optional<Failure> awaitReady() throws IOException, InterruptedException, TimeoutException {
-        while (!ready) {
-            if (starting.isOver()) {
-                throw new TimeoutException();
-            }
-            @Nullable Message message = connect() ? poll() : null;
-            if (message != null && message.kind() == Kind.FAILURE) {
-                return Optional.of(message.readFailure());
-            } else if (message != null) {
-                handle(message);
-            }
+    private void awaitSetup() throws IOException, InterruptedException {
+        @Nullable Message message = connect() ? poll() : null;
+        if (message != null && message.kind() == Kind.FAILURE) {
+            startFailure = (Failure.Threw) message.readFailure();
+        } else if (message != null) {
+            handle(message);
         }
-        long loadedBytes = measure(); // a model is no leak
-        nearlyFullBytes = loadedBytes + (memoryBytes() - loadedBytes) / 4 * 3;
-        return Optional.empty();
+        if (!ready && startFailure == null && starting.isOver()) {
+            startFailure = kind.cannotStart("it was not ready after " + Durations.text(starting.time())
+                    + "; if its constructor takes so long, raise processes.start-timeout");
+        }
+    }
+
+    /// Runs when the process has ended, so that the pause of starts does not pass while it is being killed.
+    private void recordFailedStart() {
+        Failure.Threw failure = Objects.requireNonNullElseGet(
+                startFailure,
+                () -> kind.failureOf(Death.of(this, CrashReport.in(folder()), calledExit, stack)
+                        .atStart()
+                        .asException(kind.family.owner, lastOutput())));
+        condemn(EndReason.START_FAILED, failure.thrown().message().replaceFirst("^HYP-\\S+ ", ""));
+        kind.failedStarts.add(failure, starting.isOver());
     }
 
     /// Waits briefly for the child, and returns whether it has its setup.
@@ -98,6 +129,21 @@ final class FunctionProcess extends ChildProcess {
     }
 
     // ---- its calls
+
+    /// Whether it has had no call.
+    boolean isFresh() {
+        return calls == 0;
+    }
+
+    /// How many calls it had before its last one.
+    int earlierCalls() {
+        return calls - 1;
+    }
+
+    /// Returns true once for each function.
+    boolean meets(long function) {
+        return functions.add(function);
+    }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // only the borrower writes
     void begin(TaskId id, ByteBuffer call) throws IOException, InterruptedException {
@@ -165,17 +211,31 @@ final class FunctionProcess extends ChildProcess {
     void release() {
         if (task != null) {
             condemn(EndReason.STOPPED, "its call has ended without its answer");
-        } else if (calls >= kind.owner.callsMax()) {
+        } else if (calls >= kind.family.owner.callsMax()) {
             condemn(EndReason.REPLACED, "it had served its " + calls + " calls");
-        } else if (ready && isNearlyFull()) {
+        } else if (isNearlyFull()) {
             condemn(EndReason.REPLACED, "it kept " + MemorySizes.text(residentBytes()) + " between calls");
         }
-        @Nullable Verdict found = verdict;
-        if (found == null) {
+        if (verdict == null) {
             kind.service.pool.giveBack(this);
         } else {
-            kind.service.pool.dismiss(this, found.reason == EndReason.REPLACED ? Dismissal.WORN : Dismissal.BROKEN);
+            kind.service.pool.dismiss(this, dismissal());
         }
+    }
+
+    /// Has a condemned child ended, and waits for a fresh one in its place.
+    ///
+    /// @return empty if that cannot start
+    Optional<FunctionProcess> renew() throws InterruptedException {
+        try {
+            return kind.service.pool.renew(this, dismissal());
+        } catch (IOException e) {
+            return Optional.empty(); // the next calls learn why
+        }
+    }
+
+    private Dismissal dismissal() {
+        return Objects.requireNonNull(verdict).reason == EndReason.REPLACED ? Dismissal.WORN : Dismissal.BROKEN;
     }
 
     private boolean isNearlyFull() {
@@ -206,9 +266,9 @@ final class FunctionProcess extends ChildProcess {
         return death;
     }
 
-    /// Whether it died between two calls, so that another child can take the second.
+    /// Whether it died before it took its last call, so that another child can.
     boolean diedIdle() {
-        return calls > 1 && BegunCalls.areFewerThan(calls, folder());
+        return BegunCalls.areFewerThan(calls, folder());
     }
 
     String lastOutput() {
@@ -220,10 +280,23 @@ final class FunctionProcess extends ChildProcess {
         try {
             if (ready) {
                 socket.requests().write(socket.encode(Kind.END, _ -> {}));
-                awaitExit(CLOSE_PATIENCE);
+                awaitClose();
             }
         } catch (IOException | InterruptedException e) {
             // It is killed next.
+        }
+    }
+
+    private void awaitClose() {
+        Duration patience = kind.service.settings.closeTimeout();
+        awaitExit(patience);
+        if (process().isAlive()) {
+            NodeLog.of(FunctionProcess.class)
+                    .warn(
+                            "HYP-PROC-001 the process {} of {} is killed, because its close() or a shutdown hook has not returned within {}; if it needs longer, raise processes.close-timeout",
+                            process().pid(),
+                            kind.family.owner.name(),
+                            Durations.text(patience));
         }
     }
 
@@ -231,20 +304,25 @@ final class FunctionProcess extends ChildProcess {
     protected void ended(Dismissal why) {
         socket.close();
         output.awaitEnd();
+        if (ready) {
+            kind.failedStarts.clear();
+        } else if (why == Dismissal.BROKEN) {
+            recordFailedStart();
+        }
         if (verdict == null) {
             switch (why) {
                 case IDLE ->
                     condemn(
                             EndReason.IDLE,
                             "it had no call for " + Durations.text(kind.service.settings.idleTimeout()));
-                case DISPLACED -> condemn(EndReason.DISPLACED, "another class needed its memory");
+                case DISPLACED -> condemn(EndReason.DISPLACED, "another child needed its place");
                 case CLOSED -> condemn(EndReason.CLOSED, "its unit or its node has ended");
                 case WORN, BROKEN -> death();
             }
         }
         Verdict found = Objects.requireNonNull(verdict);
-        if (found.reason == EndReason.REPLACED && calls == 1 && kind.owner.callsMax() > 1) {
-            kind.wornByOneCall(found.detail);
+        if (found.reason == EndReason.REPLACED && calls == 1 && kind.family.owner.callsMax() > 1) {
+            kind.family.wornByOneCall(found.detail);
         }
         kind.service.ended.add(describe("ended", found.task), found.reason, found.detail);
     }
@@ -257,8 +335,8 @@ final class FunctionProcess extends ChildProcess {
     private ProcessReport.ChildStatus describe(String state, Optional<TaskId> call) {
         return new ProcessReport.ChildStatus(
                 process().pid(),
-                kind.owner.name(),
-                kind.code.unit(),
+                kind.family.owner.name(),
+                description.code().unit(),
                 state,
                 call.map(TaskId::toString),
                 calls,

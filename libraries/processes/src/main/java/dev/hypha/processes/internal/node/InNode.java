@@ -3,6 +3,7 @@ package dev.hypha.processes.internal.node;
 import dev.hypha.core.internal.bridge.RelayedCall;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.internal.NodeLog;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -23,7 +24,7 @@ final class InNode implements ClassRunner {
         @Nullable Object kept = idle.poll();
         @Nullable Object receiver = kept != null ? kept : function.owner().newReceiver(settings);
         try {
-            call.begins();
+            call.begins(Duration.ZERO);
             return function.invokeHere(arguments, receiver);
         } finally {
             Optional.ofNullable(receiver).ifPresent(idle::add);

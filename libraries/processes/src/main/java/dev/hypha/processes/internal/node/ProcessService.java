@@ -1,10 +1,12 @@
 package dev.hypha.processes.internal.node;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
 import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.RelayedCall;
 import dev.hypha.core.internal.children.ChildFolders;
@@ -15,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +54,7 @@ public final class ProcessService implements NodeService {
         public <A> @Nullable Object run(ProcessFunction<A, ?> function, A arguments) throws Throwable {
             ProcessService service = current();
             RelayedCall call = service.calls.relay();
-            return service.classes
-                    .computeIfAbsent(function.owner(), owner -> service.open(owner, call))
+            return service.runnerOf(function.owner(), call::code, service.calls::whenUnloaded)
                     .run(call, function, arguments);
         }
     }
@@ -59,28 +62,55 @@ public final class ProcessService implements NodeService {
     private ProcessService(NodeBridge node) {
         calls = node.calls();
         settings = ProcessSettings.of(node);
-        pool = new ChildPool<>(settings.budgetBytes(), settings.idleTimeout());
+        pool = new ChildPool<>(settings.budgetBytes(), settings.idleTimeout(), settings.closeTimeout());
         folders = new ChildFolders(settings.folder(), "hypha-processes-");
         node.metrics().provideEach(ProcessesLibrary.RUNNING.name(), () -> sumByClass(_ -> 1));
         node.metrics()
                 .provideEach(
                         ProcessesLibrary.MEMORY.name(), () -> sumByClass(ProcessReport.ChildStatus::residentBytes));
         node.metrics().provideEach(ProcessesLibrary.ENDED.name(), ended::counts);
+        if (settings.enabled()) {
+            pool.whenChanged(calls.supplyChildren(new ProcessSupply(this)));
+        }
     }
 
     private static ProcessService current() {
-        return NodeBridge.of(TaskContext.current().runtime()).service(ProcessesLibrary.SECTION, ProcessService.class);
+        return of(TaskContext.current().runtime());
     }
 
-    private ClassRunner open(ProcessClass owner, RelayedCall first) {
-        ClassRunner runner = settings.enabled()
-                ? new ClassChildren(this, owner, first)
-                : new InNode(first.code().settings());
-        calls.whenUnloaded(() -> {
-            classes.remove(owner);
-            runner.close();
+    /// That of a node which runs calls.
+    public static ProcessService of(DistributedRuntime node) {
+        return NodeBridge.of(node).service(ProcessesLibrary.SECTION, ProcessService.class);
+    }
+
+    /// Asks the idle children to close their objects and exit, and does not wait for that.
+    public void closeIdleChildren() {
+        pool.closeIdle();
+    }
+
+    /// The classes of the children that were asked to exit, and still run.
+    public List<String> closingClasses() {
+        return pool.closing().stream()
+                .map(each -> each.kind.family.owner.name())
+                .distinct()
+                .toList();
+    }
+
+    ClassChildren childrenOf(ChildSupply.Order order) {
+        return (ClassChildren) runnerOf(order.owner(), order.code(), order::whenUnloaded);
+    }
+
+    private ClassRunner runnerOf(ProcessClass owner, Supplier<RelayedCall.Code> code, Consumer<Runnable> whenUnloaded) {
+        return classes.computeIfAbsent(owner, _ -> {
+            ClassRunner runner = settings.enabled()
+                    ? new ClassChildren(this, owner, code)
+                    : new InNode(code.get().settings());
+            whenUnloaded.accept(() -> {
+                classes.remove(owner);
+                runner.close();
+            });
+            return runner;
         });
-        return runner;
     }
 
     /// What operators see of the children of the node that runs this.

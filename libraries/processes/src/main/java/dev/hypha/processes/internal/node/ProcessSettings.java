@@ -11,7 +11,12 @@ import java.util.function.Function;
 
 /// The values of [ProcessesLibrary]'s keys on a node, and what the node has for children.
 record ProcessSettings(
-        boolean enabled, Path folder, Duration idleTimeout, Duration startTimeout, long budgetBytes, int processors) {
+        boolean enabled,
+        Path folder,
+        Duration idleTimeout,
+        Duration startTimeout,
+        Duration closeTimeout,
+        NodeInfo node) {
     /// Stands in for the key in a `LocalRuntime`, which has no configuration.
     private static final String ENABLED_PROPERTY = "hypha.processes.enabled";
 
@@ -28,7 +33,15 @@ record ProcessSettings(
                         .getOrDefault(ProcessesLibrary.FOLDER.text(), System.getProperty("java.io.tmpdir"))),
                 Durations.parse(values.apply(ProcessesLibrary.IDLE_TIMEOUT)),
                 Durations.parse(values.apply(ProcessesLibrary.START_TIMEOUT)),
-                self.resource(NeedResources.PROCESS_MEMORY),
-                (int) self.resource(NeedResources.PROCESSORS));
+                Durations.parse(values.apply(ProcessesLibrary.CLOSE_TIMEOUT)),
+                self);
+    }
+
+    long budgetBytes() {
+        return node.resource(NeedResources.PROCESS_MEMORY);
+    }
+
+    int processors() {
+        return (int) node.resource(NeedResources.PROCESSORS);
     }
 }

@@ -30,6 +30,11 @@ public final class ProcessesLibrary implements Library {
             "processes.idle-timeout", Kind.DURATION, "5m", "How long a child JVM without calls is kept.");
     static final DeclaredKey START_TIMEOUT = new DeclaredKey(
             "processes.start-timeout", Kind.DURATION, "10m", "How long a child JVM and its constructor may take.");
+    static final DeclaredKey CLOSE_TIMEOUT = new DeclaredKey(
+            "processes.close-timeout",
+            Kind.DURATION,
+            "1m",
+            "How long a child JVM may take to close its object and exit.");
 
     private static final String CLASS = "hypha.process.class";
 
@@ -53,13 +58,13 @@ public final class ProcessesLibrary implements Library {
 
     @Override
     public List<DeclaredKey> keys() {
-        return List.of(ENABLED, FOLDER, IDLE_TIMEOUT, START_TIMEOUT);
+        return List.of(ENABLED, FOLDER, IDLE_TIMEOUT, START_TIMEOUT, CLOSE_TIMEOUT);
     }
 
     @Override
     public Map<String, String> check(Section section) {
         Map<String, String> values = section.values();
-        Stream.of(IDLE_TIMEOUT, START_TIMEOUT)
+        Stream.of(IDLE_TIMEOUT, START_TIMEOUT, CLOSE_TIMEOUT)
                 .filter(key -> Duration.parse(values.get(key.text())).toSeconds() < 1)
                 .forEach(key -> section.refuseValue(key, "at least 1s"));
         return values;

@@ -12,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
@@ -25,7 +27,8 @@ public final class Sessions implements AutoCloseable {
     private final Supplier<Path> folder;
 
     /// `sql.engines` bounds the children, and so their memory.
-    private final ChildPool<EngineProcess> pool = new ChildPool<>(ChildPool.NO_BUDGET, Duration.ofMinutes(5));
+    private final ChildPool<EngineProcess> pool =
+            new ChildPool<>(ChildPool.NO_BUDGET, Duration.ofMinutes(5), Duration.ZERO);
 
     private final EngineKind kind = new EngineKind();
     private final LongAdder lent = new LongAdder();
@@ -45,7 +48,7 @@ public final class Sessions implements AutoCloseable {
         }
 
         @Override
-        public synchronized EngineProcess start() throws IOException {
+        public synchronized EngineProcess start(Map<String, List<Integer>> units) throws IOException {
             if (command == null) {
                 command = new ChildCommand(settings, folder.get());
             }
