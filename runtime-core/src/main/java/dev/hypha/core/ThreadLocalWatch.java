@@ -31,6 +31,7 @@ final class ThreadLocalWatch {
     private final NodeId node;
     private final Executions executions;
     private final Map<String, Samples> byFunction = new HashMap<>();
+    private final PooledThreadLocals pooled;
     private int visited;
     private int turn;
 
@@ -42,6 +43,7 @@ final class ThreadLocalWatch {
     ThreadLocalWatch(NodeId node, Executions executions) {
         this.node = node;
         this.executions = executions;
+        this.pooled = new PooledThreadLocals(node, executions.processors().count());
     }
 
     void look() {
@@ -58,6 +60,7 @@ final class ThreadLocalWatch {
         });
         if (!running.isEmpty()) {
             sample(running.get(Math.floorMod(turn++, running.size())));
+            pooled.look(running);
         }
     }
 
@@ -74,9 +77,7 @@ final class ThreadLocalWatch {
         if (samples.taken++ % SAMPLES_PER_ROUND == 0) {
             samples.initializing.clear();
         }
-        if (Stream.of(thread.getStackTrace()).anyMatch(ThreadLocalWatch::initializes)
-                && samples.initializing.add(call.id())
-                && samples.initializing.size() == CALLS_MIN) {
+        if (initializes(thread) && samples.initializing.add(call.id()) && samples.initializing.size() == CALLS_MIN) {
             LOG.warn(
                     "HYP-RUN-020 {} spends much of its time on node {} in the initializer of a ThreadLocal, because each"
                             + " call has a new thread. Declare it with threads = POOLED to keep such values between calls",
@@ -85,8 +86,9 @@ final class ThreadLocalWatch {
         }
     }
 
-    private static boolean initializes(StackTraceElement frame) {
-        return frame.getClassName().equals(ThreadLocal.class.getName())
-                && frame.getMethodName().equals("setInitialValue");
+    static boolean initializes(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(ThreadLocal.class.getName())
+                        && frame.getMethodName().equals("setInitialValue"));
     }
 }

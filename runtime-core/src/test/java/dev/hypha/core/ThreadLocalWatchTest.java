@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.JoinHandle;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.annotations.Threads;
 import dev.hypha.testkit.internal.Await;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,6 +24,30 @@ class ThreadLocalWatchTest {
     @DistributedFunction
     static String parse() {
         return PARSER.get();
+    }
+
+    @DistributedFunction(threads = Threads.POOLED)
+    static String parsePooled() {
+        return PARSER.get();
+    }
+
+    @Test
+    void morePooledThreadsThanProcessorsGetOneWarningThatNamesTheLimit() throws InterruptedException {
+        try (LogLines log = new LogLines();
+                Node node =
+                        TestNodes.node("worker", new FakeTransport(new FakeTransport.Network()), NodeOptions.DEFAULT)) {
+            int count = 8 + Runtime.getRuntime().availableProcessors();
+            List<JoinHandle<String>> calls = IntStream.range(0, count)
+                    .mapToObj(_ -> node.spawn(ThreadLocalWatchTestCalls.parsePooled()))
+                    .toList();
+            Await.until(() -> !log.with("declare maxPerNode").isEmpty());
+            BUILT.release(count);
+            for (JoinHandle<String> each : calls) {
+                each.join();
+            }
+            BUILT.drainPermits(); // some threads may have run two calls
+            assertEquals(1, log.with("HYP-RUN-020").size());
+        }
     }
 
     @Test

@@ -23,6 +23,7 @@ public final class PooledThread extends Thread {
     private boolean ownerInterrupted;
     private volatile @Nullable Runnable job;
     private volatile boolean retired;
+    private volatile boolean hasRun;
 
     PooledThread(ThreadPool pool, String name, Duration idleMax, int generation) {
         super(null, null, name, 0, false);
@@ -69,6 +70,11 @@ public final class PooledThread extends Thread {
         pool.giveBack(this);
     }
 
+    /// Whether it has not yet ended a call.
+    public boolean isNew() {
+        return !hasRun;
+    }
+
     void retire() {
         retired = true;
         LockSupport.unpark(this);
@@ -104,6 +110,9 @@ public final class PooledThread extends Thread {
         }
         try {
             work.run();
+            if (!hasRun) { // a write would cost each call a fence
+                hasRun = true;
+            }
             if (!getName().equals(name)) {
                 setName(name);
             }
