@@ -9,9 +9,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /// A folder that only one node uses, and only its user can read. It is locked while the node lives, so the next node
@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 public final class NodeFolder {
     private static final String LOCK = "lock";
 
-    /// The names of this JVM's folders. Closing any channel to their lock files would release the locks.
-    private static final Set<Path> OWN = new HashSet<>();
+    /// This JVM's folders by their names. Closing any channel to their lock files would release the locks.
+    private static final Map<Path, NodeFolder> OWN = new HashMap<>();
 
     private final Path path;
     private final FileChannel lock;
@@ -51,8 +51,9 @@ public final class NodeFolder {
                 lock.close();
                 throw e;
             }
-            OWN.add(path.getFileName());
-            return new NodeFolder(path, lock);
+            NodeFolder folder = new NodeFolder(path, lock);
+            OWN.put(path.getFileName(), folder);
+            return folder;
         }
     }
 
@@ -62,7 +63,7 @@ public final class NodeFolder {
     }
 
     private static void deleteIfLeft(Path folder) {
-        if (OWN.contains(folder.getFileName()) || !Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+        if (OWN.containsKey(folder.getFileName()) || !Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
         try (FileChannel lock = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE)) {
@@ -107,6 +108,13 @@ public final class NodeFolder {
             // It is gone already.
         } catch (IOException e) {
             failures.add(e);
+        }
+    }
+
+    /// Deletes all folders of this JVM, which is about to halt without closing its nodes.
+    public static void closeAll() {
+        synchronized (OWN) {
+            List.copyOf(OWN.values()).forEach(NodeFolder::close);
         }
     }
 

@@ -24,6 +24,9 @@ public final class RunLog {
     private static final List<String> ONLY_ERRORS =
             List.of("dev.hypha.cluster", "dev.hypha.transport", "dev.hypha.core.Peer", "dev.hypha.core.CallerLink");
 
+    /// What native code and programs print in a child process, which would appear if they ran in the worker.
+    private static final String CHILD_OUTPUT = "dev.hypha.processes.internal.node.OutputTail";
+
     /// Under `java`, these do not reach Logback.
     private static final List<String> OF_JDK = List.of("java", "javax", "jdk", "sun");
 
@@ -78,6 +81,7 @@ public final class RunLog {
 
     private static void quieten(LoggerContext context) {
         OF_JDK.forEach(name -> raise(context.getLogger(name), Level.INFO));
+        raise(context.getLogger(CHILD_OUTPUT), Level.INFO); // first, or it would inherit the higher level
         ONLY_WARNINGS.forEach(name -> raise(context.getLogger(name), Level.WARN));
         ONLY_ERRORS.forEach(name -> raise(context.getLogger(name), Level.ERROR));
     }

@@ -6,12 +6,16 @@ import dev.hypha.ThrowableData;
 import dev.hypha.cli.internal.classpath.ClassPathCheck;
 import dev.hypha.cli.internal.classpath.ClassPathEntry;
 import dev.hypha.cli.internal.classpath.CommonPoolThreads;
+import dev.hypha.cli.internal.run.report.WorkerOutput;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.core.TaskInfo;
+import dev.hypha.processes.internal.node.ProcessService;
+import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.transport.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -83,6 +87,7 @@ public final class WorkerMain {
     private final WorkerList workers = new WorkerList();
     private final WrittenFiles files = new WrittenFiles(Path.of("").toAbsolutePath(), Instant.now());
     private volatile Optional<ClusterRuntime> node = Optional.empty();
+    private volatile Optional<ProcessService> processes = Optional.empty();
     private volatile Duration grace = Duration.ZERO;
     private volatile boolean isEnding;
 
@@ -172,6 +177,7 @@ public final class WorkerMain {
             RunLog.hideBreaks();
             ClusterRuntime started = start(given);
             node = Optional.of(started);
+            processes = Optional.of(ProcessService.of(started));
             ErrorGuard.whenFatal((_, _) -> end(1));
             output.println(READY + ((Endpoint.Tcp) started.endpoint().orElseThrow()).port());
         } catch (IOException | RuntimeException | Error e) {
@@ -194,6 +200,7 @@ public final class WorkerMain {
                 .setupsOnClassPath();
         given.settings().forEach(builder::setting);
         given.traits().labels().forEach(builder::label);
+        ChildBudget.ofThisWorker().ifPresent(bytes -> builder.resource(NeedResources.PROCESS_MEMORY, bytes));
         given.traits().resources().forEach(builder::resource);
         return builder.start();
     }
@@ -205,6 +212,7 @@ public final class WorkerMain {
             end(0);
         } else if (line.equals(FINISH)) {
             awaitDetachedCalls();
+            closeChildren();
             end(0);
         } else if (!assignment.complete(line)) {
             workers.read(
@@ -235,6 +243,20 @@ public final class WorkerMain {
         }
     }
 
+    /// Their own limit applies, which may be much longer than [#endingMax].
+    private void closeChildren() throws InterruptedException {
+        processes.ifPresent(ProcessService::closeIdleChildren);
+        long saidNanos = System.nanoTime();
+        while (processes.filter(it -> !it.closingClasses().isEmpty()).isPresent()) {
+            missedHeartbeats.set(0); // this thread reads them
+            if (System.nanoTime() - saidNanos > HEARTBEAT.toNanos()) {
+                saidNanos = System.nanoTime();
+                output.println(WorkerOutput.CLOSING);
+            }
+            Thread.sleep(FINISH_PAUSE);
+        }
+    }
+
     /// Closes on another thread, because code of the program may hang, and so may printing to a dead link.
     private synchronized void end(int exitCode) {
         try {
@@ -249,6 +271,11 @@ public final class WorkerMain {
                         System.exit(exitCode);
                     })
                     .join(CLOSING_MAX);
+            processes.map(ProcessService::closingClasses).stream()
+                    .flatMap(List::stream)
+                    .forEach(name -> System.err.println("HYP-PROC-001 a process of " + name
+                            + " is killed before its close() has returned; it gets more than "
+                            + Durations.text(CLOSING_MAX) + " only if the program ends normally"));
             killChildren();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -267,7 +294,9 @@ public final class WorkerMain {
         killChildren();
     }
 
+    /// Neither they nor a node that is cut off can delete their files.
     private static void killChildren() {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        NodeFolder.closeAll();
     }
 }

@@ -51,6 +51,11 @@ final class KeeperOutput implements AutoCloseable {
         printer.execute(() -> output.show(printed));
     }
 
+    /// As [WorkerOutput#takeClosing].
+    boolean takeClosing() {
+        return output.takeClosing();
+    }
+
     /// The number of the last note that needs no keeping any more.
     long shown() {
         return shown;

@@ -244,8 +244,11 @@ final class KeptWorker extends WorkerProcess {
         }
         heartbeat();
         try {
-            if (!ended.await(WorkerMain.endingMax(hasReturned).toMillis(), TimeUnit.MILLISECONDS)) {
-                sayFarewell();
+            while (!ended.await(WorkerMain.endingMax(hasReturned).toMillis(), TimeUnit.MILLISECONDS)) {
+                if (!output.takeClosing()) {
+                    sayFarewell();
+                    break;
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

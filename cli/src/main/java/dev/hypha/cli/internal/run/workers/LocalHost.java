@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.run.workers;
 
 import dev.hypha.cli.internal.classpath.ClassPathEntry;
 import dev.hypha.cli.internal.run.description.RunDescription;
+import dev.hypha.cli.internal.run.worker.ChildBudget;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.transport.Endpoint;
 import java.io.File;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A worker on this machine. Ctrl-C does not reach it, so that no call fails while the program can still see that.
 ///
-/// @param workers how many divide its processors, and half of its memory, unless they have a size
+/// @param workers how many divide its processors and its memory, half of that as heap, unless they have a size
 public record LocalHost(String name, int workers, WorkerSize size) implements Host {
     private static final String LOOPBACK = "127.0.0.1";
 
@@ -38,6 +39,9 @@ public record LocalHost(String name, int workers, WorkerSize size) implements Ho
         int processors = size.cpus().orElse(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), workers));
         options.add("-XX:ActiveProcessorCount=" + processors);
         options.add("-XX:MaxRAMPercentage=" + 50.0 / workers);
+        if (size.memory().isEmpty()) {
+            options.add("-D" + ChildBudget.WORKERS + "=" + workers);
+        }
         options.addAll(size.memoryOptions(javaOptions, false));
         @Nullable String classCache = System.getProperty("hypha.aot.cache");
         options.addAll(WorkerMain.forProcessors(processors, javaOptions));

@@ -86,8 +86,11 @@ final class PipedWorker extends WorkerProcess {
         }
         input.close();
         try {
-            if (!process.waitFor(WorkerMain.endingMax(hasReturned))) {
-                process.destroyForcibly();
+            while (!process.waitFor(WorkerMain.endingMax(hasReturned))) {
+                if (!output.takeClosing()) {
+                    process.destroyForcibly();
+                    break;
+                }
             }
             var _ = awaitEnd();
         } catch (InterruptedException e) {
