@@ -61,6 +61,13 @@ final class AttemptFiles implements FileWait {
         return folder;
     }
 
+    /// Replaces the folder, for a function that begins again in another process.
+    synchronized TaskFolder newFolder() throws IOException {
+        Optional.ofNullable(folder).ifPresent(TaskFolder::delete);
+        folder = null;
+        return folder();
+    }
+
     /// Sends the files of a result, and waits until the caller has them.
     ///
     /// @return the result with references in their place

@@ -41,6 +41,7 @@ import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.internal.DelegatingCall;
 import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.VisibleDevices;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -597,6 +598,16 @@ abstract class Execution
     @Override
     public final DataFile run(Object... command) throws IOException, InterruptedException {
         return files().folder().run(this, command);
+    }
+
+    @Override
+    public final List<Integer> units(String resource) {
+        return host.grants().unitsOf(this, resource);
+    }
+
+    @Override
+    public final String visibleDevices(String resource) {
+        return VisibleDevices.ofThisProcess().select(resource, units(resource));
     }
 
     @Override

@@ -27,7 +27,7 @@ final class NodeFiles {
     private final NodeId node;
     private final ValueCodec values;
     private final Supplier<Optional<NodeService>> service;
-    private final TemporaryFolder folders = new TemporaryFolder(LocalDisk::defaultFolder, "hypha-tasks-");
+    private final TemporaryFolder folders = new TemporaryFolder(LocalDisk::defaultFolder, TaskFolder.FOLDERS);
     private @Nullable ExecutorService decoder;
     private FileCarrier.@Nullable CalleeEnd ownEnd;
 

@@ -20,6 +20,9 @@ import java.util.function.LongFunction;
 public interface FileCarrier {
     String SERVICE = "files";
 
+    /// The prefix of the folder in which a node stores them.
+    String FOLDERS = "hypha-files-";
+
     /// Begins the caller's end of a connection.
     ///
     /// @param calls finds a call by its number, if its present attempt is at the other end

@@ -20,6 +20,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// The files of one attempt: its [TaskContext#folder], and beside that the output of its programs, so that the folder
 /// as a whole can be a result. Nothing exists before its first use. Thread safe.
 public final class TaskFolder {
+    /// The prefix of the folder in which a node has those of all its attempts.
+    public static final String FOLDERS = "hypha-tasks-";
+
     private static final int TAIL_BYTES = 2_000;
     private static final int TAIL_LINES = 10;
     private static final int COMMAND_CHARS_MAX = 300;

@@ -13,7 +13,9 @@ public enum Obstacle {
     /// The [ConcurrencyLimit] of its function.
     FUNCTION_LIMIT,
     PROCESSOR,
-    SLOT;
+    SLOT,
+    /// A child process that is ready for it.
+    CHILD;
 
     /// Whether callers take the node for full, and place such calls elsewhere. Otherwise it is only busy.
     public boolean meansFull() {
@@ -21,6 +23,6 @@ public enum Obstacle {
     }
 
     public boolean meansBusy() {
-        return this == FILES || this == FUNCTION_LIMIT || this == PROCESSOR;
+        return this == FILES || this == FUNCTION_LIMIT || this == PROCESSOR || this == CHILD;
     }
 }

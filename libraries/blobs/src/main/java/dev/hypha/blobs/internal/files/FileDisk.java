@@ -1,6 +1,7 @@
 package dev.hypha.blobs.internal.files;
 
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.bridge.FileCarrier.Trouble;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.MemorySizes;
@@ -21,7 +22,7 @@ final class FileDisk {
     FileDisk(NodeId node, Path parent) {
         this.node = node;
         this.parent = parent;
-        this.folder = new TemporaryFolder(() -> parent, "hypha-files-");
+        this.folder = new TemporaryFolder(() -> parent, FileCarrier.FOLDERS);
     }
 
     Path newPath() throws IOException {

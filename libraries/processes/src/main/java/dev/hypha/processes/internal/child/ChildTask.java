@@ -19,6 +19,7 @@ import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.processes.internal.link.CallHeader;
 import dev.hypha.processes.internal.link.Message.Kind;
 import dev.hypha.processes.internal.link.MessageWriter;
+import dev.hypha.processes.internal.link.Setup;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
@@ -37,7 +38,7 @@ import org.slf4j.MDC;
 final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable {
     /// What all calls of a child share.
     record Surroundings(
-            NodeId node, Parent parent, ValueCodec values, SharedFiles shared, ChildCancellation cancellation) {}
+            Setup setup, Parent parent, ValueCodec values, SharedFiles shared, ChildCancellation cancellation) {}
 
     private final ProcessFunction<?, ?> function;
     private final CallHeader header;
@@ -124,7 +125,7 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
 
     @Override
     public NodeId node() {
-        return child.node;
+        return child.setup.node();
     }
 
     @Override
@@ -182,8 +183,19 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
     }
 
     private TaskFolder files() throws IOException {
-        return folder.orElseThrow(() -> new IOException("HYP-FILE-002 node " + child.node
+        return folder.orElseThrow(() -> new IOException("HYP-FILE-002 node " + node()
                 + " cannot write to its temporary folder; set its java.io.tmpdir to another one"));
+    }
+
+    @Override
+    public List<Integer> units(String resource) {
+        return header.units().getOrDefault(resource, List.of());
+    }
+
+    /// The child's own variable may be a selection already.
+    @Override
+    public String visibleDevices(String resource) {
+        return child.setup.devices().select(resource, units(resource));
     }
 
     @Override
