@@ -40,7 +40,8 @@ abstract class HostsSuite extends HostsFixture {
 
         assertNotEquals(List.of(), leftOnHosts());
         String output = finish(errands);
-        assertFalse(output.matches("(?s).*(HYP-LAUNCH-010|is lost|WARN).*"), output);
+        // On a busy machine, a worker rightly says that its heap has room for few of the trial's large photos.
+        assertFalse(output.matches("(?s).*(HYP-LAUNCH-010|is lost|WARN(?!.{1,20}HYP-RUN-022)).*"), output);
         assertNothingIsLeft();
     }
 
