@@ -1,8 +1,6 @@
 package dev.hypha;
 
-import dev.hypha.spi.internal.DataFiles;
-import dev.hypha.spi.internal.FileContent;
-import dev.hypha.spi.internal.LocalFile;
+import dev.hypha.spi.FileContent;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// A function gets a read-only copy, which ends with its attempt. The caller gets a result in a temporary folder. It
 /// is deleted with its scope, or else with the call or the runtime that has spawned it, unless it was saved.
 public final class DataFile {
-    static {
-        DataFiles.register(DataFile::new, file -> file.content);
-    }
-
     private final FileContent content;
 
     private DataFile(FileContent content) {
@@ -38,7 +32,7 @@ public final class DataFile {
     /// @param path the file, or a folder with all that it contains
     /// @return an object that equals any other of this path
     public static DataFile of(Path path) {
-        return new DataFile(LocalFile.ofProgram(path));
+        return new DataFile(FileContent.of(path));
     }
 
     /// The last part of the path from which it was made, on whichever node.
@@ -53,7 +47,7 @@ public final class DataFile {
     /// @return an absolute path
     /// @throws IllegalStateException in the constructor of a record that is on its way to another node
     public Path path() {
-        return content.local().path();
+        return content.path();
     }
 
     /// Gives it a lasting place, and creates the folders above that. The target appears whole or not at all. A result
@@ -63,7 +57,7 @@ public final class DataFile {
     /// @return the target
     /// @throws IOException if the target cannot be written or replaced, or this file is gone
     public DataFile saveAs(Path target) throws IOException {
-        content.local().saveAs(target.toAbsolutePath());
+        content.saveAs(target.toAbsolutePath());
         return of(target);
     }
 

@@ -124,7 +124,7 @@ final class AttemptFiles implements FileWait {
             files.put(reference, snapshot);
             return DataFiles.of(reference);
         } catch (IOException e) {
-            throw refusal("HYP-FILE-001", DataFiles.contentOf(file).local().trouble(e));
+            throw refusal("HYP-FILE-001", DataFiles.localOf(file).trouble(e));
         }
     }
 

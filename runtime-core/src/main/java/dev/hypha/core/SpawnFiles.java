@@ -71,7 +71,7 @@ final class SpawnFiles implements FileCarrier.Spawned {
     }
 
     private DataFile offer(DataFile file) {
-        Runnable pin = DataFiles.contentOf(file).local().pin();
+        Runnable pin = DataFiles.localOf(file).pin();
         synchronized (this) {
             pins.add(pin);
         }
@@ -82,7 +82,7 @@ final class SpawnFiles implements FileCarrier.Spawned {
             return DataFiles.of(new FileReference(key, snapshot.tree().room(), file.name()));
         } catch (IOException e) {
             throw new CallRefusedException(new Failure.Incompatible(
-                    "HYP-FILE-001", DataFiles.contentOf(file).local().trouble(e), false));
+                    "HYP-FILE-001", DataFiles.localOf(file).trouble(e), false));
         }
     }
 

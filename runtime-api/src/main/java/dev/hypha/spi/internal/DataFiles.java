@@ -1,13 +1,17 @@
 package dev.hypha.spi.internal;
 
 import dev.hypha.DataFile;
+import dev.hypha.spi.FileContent;
 import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.WireException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.VarHandle;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -37,30 +41,45 @@ public final class DataFiles {
 
     private static final ScopedValue<Form> FORM = ScopedValue.newInstance();
 
-    private record Access(Function<FileContent, DataFile> wrapping, Function<DataFile, FileContent> unwrapping) {}
+    // The public class shows neither.
+    private static final MethodHandle CONSTRUCTOR;
+    private static final VarHandle CONTENT;
 
-    private static volatile @Nullable Access access;
+    static {
+        try {
+            MethodHandles.Lookup within = MethodHandles.privateLookupIn(DataFile.class, MethodHandles.lookup());
+            CONSTRUCTOR = within.findConstructor(DataFile.class, MethodType.methodType(void.class, FileContent.class));
+            CONTENT = within.findVarHandle(DataFile.class, "content", FileContent.class);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("DataFile is of another release", e);
+        }
+    }
 
     private DataFiles() {}
 
-    /// Called by [DataFile] when it is loaded.
-    public static void register(Function<FileContent, DataFile> wrapping, Function<DataFile, FileContent> unwrapping) {
-        access = new Access(wrapping, unwrapping);
-    }
-
-    private static Access access() {
-        if (access == null) {
-            var _ = DataFile.of(Path.of("")); // loads it
-        }
-        return Objects.requireNonNull(access);
-    }
-
     public static DataFile of(FileContent content) {
-        return access().wrapping.apply(content);
+        try {
+            return (DataFile) CONSTRUCTOR.invokeExact(content);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("its constructor only sets a field", e);
+        }
     }
 
     public static FileContent contentOf(DataFile file) {
-        return access().unwrapping.apply(file);
+        return (FileContent) CONTENT.get(file);
+    }
+
+    /// Returns it as a file of this machine.
+    ///
+    /// @throws IllegalStateException if it is on its way
+    public static LocalFile localOf(DataFile file) {
+        FileContent content = contentOf(file);
+        if (content instanceof FileReference reference) {
+            throw reference.onItsWay();
+        }
+        return (LocalFile) content;
     }
 
     /// Encodes or decodes with another form than that between nodes.

@@ -1,6 +1,8 @@
 package dev.hypha.spi.internal;
 
+import dev.hypha.spi.FileContent;
 import dev.hypha.spi.WireException;
+import java.nio.file.Path;
 
 /// Stands for a file in the arguments or the result of a call while these travel. It names no path, so a peer cannot
 /// make a node use a file of its own.
@@ -34,8 +36,17 @@ public record FileReference(String key, long bytes, String name) implements File
     }
 
     @Override
-    public LocalFile local() {
-        throw new IllegalStateException("HYP-FILE-004 " + name + " is on its way to another node, and has no path;"
+    public Path path() {
+        throw onItsWay();
+    }
+
+    @Override
+    public void saveAs(Path target) {
+        throw onItsWay();
+    }
+
+    IllegalStateException onItsWay() {
+        return new IllegalStateException("HYP-FILE-004 " + name + " is on its way to another node, and has no path;"
                 + " open it in the function, and not in the constructor of a record");
     }
 

@@ -1,5 +1,6 @@
 package dev.hypha.spi.internal;
 
+import dev.hypha.spi.FileContent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -55,10 +56,6 @@ public final class LocalFile implements FileContent {
     }
 
     @Override
-    public LocalFile local() {
-        return this;
-    }
-
     public Path path() {
         return path;
     }
@@ -85,6 +82,7 @@ public final class LocalFile implements FileContent {
         return isDeletedResult() ? name + " cannot be read: " + GONE : FileTree.trouble(path, cause);
     }
 
+    @Override
     public void saveAs(Path target) throws IOException {
         saving.lock();
         try {

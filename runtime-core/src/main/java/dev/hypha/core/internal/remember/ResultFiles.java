@@ -47,7 +47,7 @@ final class ResultFiles implements DataFiles.Form {
         try {
             Path place = folder.resolve(id()).resolve(number);
             NodeFolder.deleteTree(place);
-            DataFiles.contentOf(file).local().rememberAs(place.resolve(file.name()));
+            DataFiles.localOf(file).rememberAs(place.resolve(file.name()));
             return String.join(" ", VERSION, id(), number, FileDigests.of(FileTree.of(file.path())), file.name());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
