@@ -37,7 +37,7 @@ public @interface OwnProcess {
     String[] javaOptions() default {};
 
     /// The most children of the class on one node, at least 1, as for a licence or a device with room for one model.
-    /// There are never more than the node has processors.
+    /// There are never more of one size than the node has processors.
     int children() default Integer.MAX_VALUE;
 
     /// Environment variables of a child and its programs, each as `"NAME=value"`.
@@ -45,7 +45,7 @@ public @interface OwnProcess {
     /// In a value, `{processors}` stands for the processors of the child's calls, and any other `{name}` for their
     /// units of that resource, such as `1` or `0,3`; it is empty for calls that require none. The child keeps these
     /// units for its whole life, and no other child has them meanwhile. So `"CUDA_VISIBLE_DEVICES={gpu}"` gives
-    /// each child its own GPU.
+    /// each child its own GPU. `${NAME}` stands for a variable of the node.
     String[] environment() default {};
 
     /// Whether a child sees only the processors of its calls, so that its libraries make no threads for the others. It

@@ -4,8 +4,10 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.Trial;
+import java.io.File;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -81,6 +83,21 @@ class RunHereTest extends RunFixture {
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
         }
+    }
+
+    /// As `timeout` sends it, to the whole group.
+    @Test
+    void sigtermLeavesNoFilesOfCallsOrOfChildren() throws Exception {
+        File temporary = Files.createDirectory(folder.resolve("tmp")).toFile();
+        Files.writeString(folder.resolve("input"), "tea");
+        prefix.add("setsid");
+        ChildJvm run = run("--workers", 1, "-J-Djava.io.tmpdir=" + temporary, program("Scratch.java"), "input");
+        run.await("it holds input");
+        assertHas(List.of(temporary.list()).toString(), "hypha-files-", "hypha-tasks-", "hypha-processes-");
+
+        Programs.run("kill", "-TERM", "--", -run.process().pid());
+        var _ = run.awaitExit();
+        Await.value(() -> List.of(temporary.list()), List::isEmpty);
     }
 
     /// `ThumbnailsTest` has the short form of the kill, and `RememberTest` that of the torn write.

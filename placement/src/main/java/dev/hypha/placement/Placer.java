@@ -106,7 +106,7 @@ public final class Placer {
                 + (has.equals(needs) ? MemorySizes.text(needed - present) + " more" : needs)
                 + (resource.equals(NeedResources.PROCESS_MEMORY)
                         ? " (give it more memory, as by hypha run --memory, or a larger -D" + resource
-                                + ", or lower the memory of @OwnProcess)"
+                                + ", or lower the memory of @OwnProcess or the processMemory of the call)"
                         : "");
     }
 

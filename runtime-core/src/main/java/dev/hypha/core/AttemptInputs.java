@@ -147,6 +147,10 @@ final class AttemptInputs {
         }
     }
 
+    boolean areAsOpened() {
+        return Objects.requireNonNull(inputs).areAsOpened();
+    }
+
     /// The failure of a call that may have read what another function has written.
     Optional<Failure> damage() {
         return Objects.requireNonNull(inputs)

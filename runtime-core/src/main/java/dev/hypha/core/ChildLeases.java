@@ -146,7 +146,7 @@ final class ChildLeases implements ChildGate<Execution> {
 
         @Override
         public Set<Integer> heldUnits(String resource) {
-            return units.heldByOthers(call, resource);
+            return units.heldOutsideChildren(call, resource);
         }
 
         @Override

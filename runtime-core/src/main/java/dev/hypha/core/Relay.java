@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.bridge.ChildSupply;
+import dev.hypha.core.internal.bridge.CrowdedHeap;
 import dev.hypha.core.internal.bridge.RelayedCall;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.code.Unit;
@@ -101,6 +102,14 @@ record Relay(Execution task) implements RelayedCall {
             return Optional.of(task.files().newFolder().top());
         } catch (IOException e) {
             return Optional.empty();
+        }
+    }
+
+    @Override
+    public void endIfFilesChanged(RuntimeException outcome) {
+        if (task.hasFiles() && !task.files().inputs.areAsOpened()) {
+            Failure failure = Invocation.failureOf(task, outcome);
+            throw new CallRefusedException(failure instanceof Failure.Threw threw ? CrowdedHeap.mark(threw) : failure);
         }
     }
 

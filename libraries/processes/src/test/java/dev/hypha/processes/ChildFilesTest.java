@@ -44,6 +44,34 @@ class ChildFilesTest {
         }
     }
 
+    @OwnProcess(memory = "160MB", children = 1, javaOptions = Nodes.QUICK)
+    static final class Consumer {
+        private static boolean isUsed;
+
+        private Consumer() {}
+
+        @DistributedFunction(idempotent = true)
+        static String consume(DataFile text) throws IOException {
+            String content = Files.readString(text.path());
+            Files.delete(text.path());
+            if (isUsed) {
+                throw new OutOfMemoryError("the earlier call has taken it");
+            }
+            isUsed = true;
+            return content;
+        }
+    }
+
+    @Test
+    void aCallThatRunsAgainInAFreshChildHasItsFileAgain(@TempDir Path folder) throws Exception {
+        try (Nodes nodes = Nodes.start(folder)) {
+            for (String each : List.of("first", "second")) {
+                DataFile text = DataFile.of(Files.writeString(folder.resolve(each), each));
+                assertEquals(each, nodes.run(ChildFilesTest_ConsumerCalls.consume(text)));
+            }
+        }
+    }
+
     @Test
     void aResultArrivesAfterItsChildHasEndedAndAKilledChildLeavesNoFolder(@TempDir Path folder) throws Exception {
         try (Nodes nodes = Nodes.start(folder)) {

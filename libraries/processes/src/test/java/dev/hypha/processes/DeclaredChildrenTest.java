@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.Call;
 import dev.hypha.JoinHandle;
 import dev.hypha.Placement;
 import dev.hypha.Progress;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a class or a call can declare of its children.
 @Tag("process")
@@ -83,6 +86,14 @@ class DeclaredChildrenTest {
         }
     }
 
+    @OwnProcess(memory = "160MB", javaOptions = Nodes.QUICK, children = 1, environment = "DEVICE={gpu}")
+    static final class Single {
+        @DistributedFunction
+        static long pid() {
+            return Parser.pid();
+        }
+    }
+
     static final class InNode {
         @DistributedFunction
         static void hold(String until) {
@@ -128,6 +139,18 @@ class DeclaredChildrenTest {
                     "2 2 {\"a\": 1}",
                     nodes.run(DeclaredChildrenTest_LicensedCalls.settings().processors(2)));
             assertTrue(ProcessHandle.of(pids.getFirst()).isEmpty(), "the limit holds for children of all sizes");
+        }
+    }
+
+    /// Each call asks for the child just when the last one gives it back.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChildIsNotReplacedByItsEqual(boolean keepsUnit) throws Exception {
+        try (Nodes nodes = Nodes.start(1, folder, "", (_, node) -> node.resource("gpu", 2))) {
+            Call<Long> call = DeclaredChildrenTest_SingleCalls.pid().on(keepsUnit ? GPU : Placement.ANY);
+            assertEquals(
+                    1,
+                    Set.copyOf(Nodes.joinAll(nodes.spawnAll(3_000, _ -> call))).size());
         }
     }
 

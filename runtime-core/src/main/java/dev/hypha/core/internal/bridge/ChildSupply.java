@@ -21,7 +21,7 @@ public interface ChildSupply {
         /// What the call requires.
         Map<String, Long> resources();
 
-        /// The units of a resource that other calls hold.
+        /// The units of a resource that other calls hold, and not by a child that keeps them.
         Set<Integer> heldUnits(String resource);
 
         /// The result may be kept, and may take long.

@@ -97,6 +97,9 @@ public interface FileCarrier {
         /// The name of a file that a function has changed since [#open], although calls share it. Blocks.
         Optional<String> changedFile();
 
+        /// Whether the call still has all that [#open] has given it, with the same sizes. Blocks.
+        boolean areAsOpened();
+
         /// Deletes the call's copies, which blocks if it has any, and frees their room.
         void close();
     }

@@ -52,6 +52,10 @@ public interface RelayedCall {
     /// Empty if the node cannot write to its temporary folder, which most calls do not need.
     Optional<Path> newFolder();
 
+    /// Throws if the function has deleted or changed a file of its arguments, so that it cannot begin again. Its caller
+    /// then makes a new attempt, which does not count.
+    void endIfFilesChanged(RuntimeException outcome);
+
     /// The encoded checkpoint of an earlier attempt.
     Optional<ByteBuffer> restored();
 

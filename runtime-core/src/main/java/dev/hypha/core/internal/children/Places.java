@@ -99,12 +99,16 @@ final class Places<C extends ChildProcess> {
         all.add(place);
     }
 
-    /// Adds places until so many of a kind are starting, or makes room for them.
+    /// Adds places until so many of a kind are starting, or makes room for them. One that has become idle since the
+    /// last [#lend] counts as starting, or it would be displaced by its equal.
     ///
     /// @return how many are starting, or can be added when others have ended
     int prepare(ChildKind<C> kind, int wanted, Function<String, Set<Integer>> held, Consumer<Place<C>> start) {
         int starting = (int) all.stream()
-                .filter(each -> each.kind.equals(kind) && each.state == State.STARTING && each.promise == null)
+                .filter(each -> each.kind.equals(kind))
+                .filter(each -> each.state == State.STARTING
+                        ? each.promise == null
+                        : each.state == State.IDLE && hasFreeUnits(each, held))
                 .count();
         for (; starting < wanted; starting++) {
             Optional<Place<C>> added = addIfRoom(kind, held);

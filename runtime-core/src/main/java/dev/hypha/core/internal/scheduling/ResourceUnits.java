@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 public final class ResourceUnits<C> {
     private final Map<String, Long> totals;
     private final Map<C, Map<String, List<Integer>>> byCall = new HashMap<>();
+    private final Map<C, Map<String, List<Integer>>> ofChildren = new HashMap<>();
 
     public ResourceUnits(Map<String, Long> totals) {
         this.totals = totals;
@@ -30,11 +31,25 @@ public final class ResourceUnits<C> {
         return held;
     }
 
-    /// Gives a call certain units, which must be free.
+    /// Those of them that no child process keeps. A child is ready for its next call a moment before its last one ends.
+    public Set<Integer> heldOutsideChildren(C call, String resource) {
+        Set<Integer> held = heldByOthers(call, resource);
+        ofChildren
+                .values()
+                .forEach(units -> units.getOrDefault(resource, List.of()).forEach(held::remove));
+        return held;
+    }
+
+    /// Gives a call the units that its child keeps.
     public void assign(C call, Map<String, List<Integer>> units) {
         if (!units.isEmpty()) {
-            byCall.computeIfAbsent(call, _ -> new HashMap<>()).putAll(units);
+            ofChildren.put(call, units);
+            add(call, units);
         }
+    }
+
+    private void add(C call, Map<String, List<Integer>> units) {
+        byCall.computeIfAbsent(call, _ -> new HashMap<>()).putAll(units);
     }
 
     /// The units of a call. If it has none yet, it gets the lowest free ones.
@@ -51,12 +66,13 @@ public final class ResourceUnits<C> {
                     .limit(amount)
                     .boxed()
                     .toList();
-            assign(call, Map.of(resource, chosen.stream().sorted().toList()));
+            add(call, Map.of(resource, chosen.stream().sorted().toList()));
         }
         return byCall.getOrDefault(call, Map.of()).getOrDefault(resource, List.of());
     }
 
     public void free(C call) {
         byCall.remove(call);
+        ofChildren.remove(call);
     }
 }

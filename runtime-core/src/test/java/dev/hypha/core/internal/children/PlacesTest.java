@@ -78,6 +78,15 @@ class PlacesTest {
     }
 
     @Test
+    void anIdleChildIsNotDisplacedForItsOwnKind() {
+        Kind kind = new Kind("a", 1, 1, GPU);
+        prepare(kind, 1);
+        makeAllIdle();
+        assertEquals(1, prepare(kind, 1));
+        assertEquals(List.of(), displaced);
+    }
+
+    @Test
     void aUnitBelongsToOneChildAndIsNotLentWhileACallHoldsIt() {
         Kind kind = new Kind("a", 1, 4, GPU);
         assertEquals(2, prepare(kind, 3));

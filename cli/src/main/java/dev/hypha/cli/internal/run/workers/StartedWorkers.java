@@ -77,6 +77,13 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
                     + String.join(", ", run.propertiesOfThisMachine())
                     + "; give their values for the hosts with -J-DNAME=VALUE");
         }
+        if (areOnThisMachine()
+                && group.hosts().size() > 1
+                && !traits.commonResources().isEmpty()) {
+            messages.say("each of the " + group.hosts().size() + " workers has the whole amount of "
+                    + String.join(", ", traits.commonResources())
+                    + ", and counts its units from 0; for devices of this machine, use --workers 1");
+        }
         RunDescription sent = areOnThisMachine() ? run : run.forOtherMachines();
         for (Host host : group.hosts()) {
             supervisors.add(new Supervisor(host, sent, this, list, messages));

@@ -53,6 +53,14 @@ public record WorkerTraits(Map<String, String> labels, Map<String, Long> resourc
         return new Assignment.Traits(select(labels, worker), select(resources, worker));
     }
 
+    /// The named resources that each worker has.
+    List<String> commonResources() {
+        return resources.keySet().stream()
+                .filter(key -> !key.contains(":") && !NeedResources.isNeed(key))
+                .sorted()
+                .toList();
+    }
+
     /// Whether a worker has something that the others lack.
     boolean singlesOut(String worker) {
         return Stream.concat(labels.keySet().stream(), resources.keySet().stream())

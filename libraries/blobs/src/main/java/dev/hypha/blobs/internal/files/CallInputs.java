@@ -94,6 +94,11 @@ final class CallInputs implements FileCarrier.Inputs {
     }
 
     @Override
+    public boolean areAsOpened() {
+        return opened.values().stream().allMatch(each -> each.tree.isWholeAt(each.top));
+    }
+
+    @Override
     public void close() {
         folders.forEach(TemporaryFolder::delete);
         if (!claim.files.isEmpty()) {

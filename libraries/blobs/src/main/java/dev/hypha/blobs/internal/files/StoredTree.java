@@ -2,6 +2,7 @@ package dev.hypha.blobs.internal.files;
 
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.FileTree;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,6 +126,13 @@ final class StoredTree {
         }
         return inodes.stream()
                 .anyMatch(each -> differs(each, top.resolve(each.file.name())) || differs(each, each.file.path()));
+    }
+
+    boolean isWholeAt(Path top) {
+        return inodes.stream().allMatch(each -> {
+            File file = top.resolve(each.file.name()).toFile();
+            return file.isFile() && file.length() == each.file.bytes();
+        });
     }
 
     /// To delete or to replace one name of a file leaves the others as they are.

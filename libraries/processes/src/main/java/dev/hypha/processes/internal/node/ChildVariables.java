@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 
 /// The environment variables that a class declares for its children, with their placeholders.
 final class ChildVariables {
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w./-]+)}");
+    /// Other braces, as of JSON or of `[0-9]{3}`, stay.
+    private static final Pattern PLACEHOLDER = Pattern.compile("(\\$?)\\{([A-Za-z_][\\w./-]*)}");
+
     private static final String PROCESSORS = "processors";
 
     /// Tesseract chooses its number of threads itself, and obeys only the limit.
@@ -27,7 +29,8 @@ final class ChildVariables {
         this.owner = owner;
         Set<String> names = owner.environment().stream()
                 .flatMap(each -> PLACEHOLDER.matcher(each).results())
-                .map(each -> each.group(1))
+                .filter(each -> each.group(1).isEmpty())
+                .map(each -> each.group(2))
                 .collect(Collectors.toSet());
         this.useProcessors = names.remove(PROCESSORS) || owner.limitsThreads();
         this.resources = Set.copyOf(names);
@@ -51,14 +54,15 @@ final class ChildVariables {
             VisibleDevices numbering =
                     name.equals(VisibleDevices.VARIABLE) ? devices : new VisibleDevices(Optional.empty());
             environment.put(
-                    name,
-                    PLACEHOLDER
-                            .matcher(each.substring(name.length() + 1))
-                            .replaceAll(found -> Matcher.quoteReplacement(
-                                    found.group(1).equals(PROCESSORS)
-                                            ? Integer.toString(processors)
-                                            : numbering.select(
-                                                    found.group(1), units.getOrDefault(found.group(1), List.of())))));
+                    name, PLACEHOLDER.matcher(each.substring(name.length() + 1)).replaceAll(found -> {
+                        String word = found.group(2);
+                        if (!found.group(1).isEmpty()) {
+                            return Matcher.quoteReplacement(environment.getOrDefault(word, ""));
+                        }
+                        return word.equals(PROCESSORS)
+                                ? Integer.toString(processors)
+                                : Matcher.quoteReplacement(numbering.select(word, units.getOrDefault(word, List.of())));
+                    }));
         }
         // The others would override a number that the user has chosen for OpenMP.
         if (owner.limitsThreads() && !environment.containsKey(OF_THREADS.getFirst())) {

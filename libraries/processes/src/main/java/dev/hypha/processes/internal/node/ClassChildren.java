@@ -50,8 +50,20 @@ final class ClassChildren implements ClassRunner {
                     found,
                     ChildClasses.setup(owner, found, service.settings.node().id()));
             description = known;
+            warnOfMissingResources();
         }
         return known;
+    }
+
+    private void warnOfMissingResources() {
+        variables.resources().stream()
+                .filter(each -> service.settings.node().resource(each) == 0)
+                .forEach(each -> NodeLog.of(ClassChildren.class)
+                        .warn(
+                                "HYP-PROC-004 the environment of {} names the resource {}, which node {} does not have, so that stands for nothing; correct the name, or declare the resource",
+                                owner.name(),
+                                each,
+                                service.settings.node().id()));
     }
 
     SimilarChildren childrenFor(ChildSupply.Order order) {
@@ -76,6 +88,7 @@ final class ClassChildren implements ClassRunner {
             } catch (Unproven first) {
                 call.returned(); // its time limit begins again
                 call.task().cancellation().throwIfRequested();
+                call.endIfFilesChanged(first.outcome);
                 child = child.renew().orElseThrow(() -> first.outcome);
                 return runIn(child, call, function, arguments);
             }
@@ -142,6 +155,6 @@ final class ClassChildren implements ClassRunner {
 
     @Override
     public void close() {
-        service.pool.endAll(kind -> equals(kind.family()));
+        service.pool.endAll(kind -> kind instanceof SimilarChildren similar && equals(similar.family));
     }
 }

@@ -48,6 +48,7 @@ final class FirstCalls {
 
     synchronized void ended(Duration took, Duration limit) {
         if (took.compareTo(limit) <= 0) {
+            needsExtra = false; // a slow input has earned it, and not a slow library
             timeouts = 0;
             timeoutsBeforeTry = 1;
         } else if (!needsExtra && timeouts > 0) {

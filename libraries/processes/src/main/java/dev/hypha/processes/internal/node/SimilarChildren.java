@@ -81,9 +81,10 @@ final class SimilarChildren implements ChildKind<FunctionProcess> {
         return Math.min(family.owner.childrenMax(), service.settings.processors());
     }
 
+    /// Without a declared limit, only the budget bounds the children of different sizes together.
     @Override
     public Object family() {
-        return family;
+        return family.owner.childrenMax() == Integer.MAX_VALUE ? this : family;
     }
 
     @Override

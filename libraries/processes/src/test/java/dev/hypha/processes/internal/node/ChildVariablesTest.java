@@ -18,7 +18,8 @@ class ChildVariablesTest {
 
         @Override
         public List<String> environment() {
-            return List.of("CUDA_VISIBLE_DEVICES={gpu}", "UNIT=$1={gpu}", "MKL_NUM_THREADS=7");
+            return List.of(
+                    "CUDA_VISIBLE_DEVICES={gpu}", "UNIT=$1={gpu}", "MKL_NUM_THREADS=7", "LIBS=/opt/[0-9]{3}:${LIBS}");
         }
 
         @Override
@@ -37,19 +38,39 @@ class ChildVariablesTest {
     void threadsFollowTheProcessorsAndACallWithoutUnitsSeesNoDevice() {
         assertEquals(
                 Map.of(
-                        "CUDA_VISIBLE_DEVICES", "",
-                        "UNIT", "$1=",
-                        "MKL_NUM_THREADS", "7",
-                        "OMP_NUM_THREADS", "2",
-                        "OMP_THREAD_LIMIT", "2",
-                        "OPENBLAS_NUM_THREADS", "2"),
+                        "CUDA_VISIBLE_DEVICES",
+                        "",
+                        "UNIT",
+                        "$1=",
+                        "LIBS",
+                        "/opt/[0-9]{3}:",
+                        "MKL_NUM_THREADS",
+                        "7",
+                        "OMP_NUM_THREADS",
+                        "2",
+                        "OMP_THREAD_LIMIT",
+                        "2",
+                        "OPENBLAS_NUM_THREADS",
+                        "2"),
                 ofChild(Map.of(), Map.of()));
     }
 
     @Test
     void theNodesOwnThreadsAndDevicesApply() {
         assertEquals(
-                Map.of("CUDA_VISIBLE_DEVICES", "6", "UNIT", "$1=1", "MKL_NUM_THREADS", "7", "OMP_NUM_THREADS", "8"),
-                ofChild(Map.of("OMP_NUM_THREADS", "8", "CUDA_VISIBLE_DEVICES", "4,6"), Map.of("gpu", List.of(1))));
+                Map.of(
+                        "CUDA_VISIBLE_DEVICES",
+                        "6",
+                        "UNIT",
+                        "$1=1",
+                        "LIBS",
+                        "/opt/[0-9]{3}:/lib",
+                        "MKL_NUM_THREADS",
+                        "7",
+                        "OMP_NUM_THREADS",
+                        "8"),
+                ofChild(
+                        Map.of("LIBS", "/lib", "OMP_NUM_THREADS", "8", "CUDA_VISIBLE_DEVICES", "4,6"),
+                        Map.of("gpu", List.of(1))));
     }
 }

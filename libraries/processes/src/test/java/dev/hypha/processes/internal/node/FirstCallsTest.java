@@ -28,10 +28,12 @@ class FirstCallsTest {
     }
 
     @Test
-    void moreTimeStaysOnceItHasHelped() {
+    void moreTimeStaysOnceItHasHelpedUntilAFirstCallNeedsNone() {
         calls.timedOut(Duration.ZERO);
         calls.ended(Duration.ofSeconds(40), LIMIT);
         calls.timedOut(calls.extra(LIMIT));
         assertEquals(Duration.ofSeconds(90), calls.extra(LIMIT));
+        calls.ended(Duration.ofSeconds(1), LIMIT);
+        assertEquals(Duration.ZERO, calls.extra(LIMIT));
     }
 }
