@@ -30,17 +30,24 @@ start_lean() {
     unless_set "GC|AggressiveHeap|$OPTION_FILES" -XX:+UseSerialGC
 }
 
+# Only the second compiler uses the processor's AES. Without these, a later start of it would make the first 100 MB over
+# TLS twenty times as costly.
+readonly EARLY_CIPHERS=(-XX:CompileCommand=quiet
+    '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.GHASH::update,0.01'
+    '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.CounterMode::crypt,0.01')
+
 # On a small node the second compiler takes its time from the calls. By default it begins after 5,000 of them, and
 # needs more time for the code around a call than it saves in the next 20,000. Hot loops still get it at once.
 optimize_later_if_small() {
-    ! may_delay_compiler || JVM_OPTIONS+=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=100000)
+    ! may_delay_compiler || JVM_OPTIONS+=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=100000
+        "${EARLY_CIPHERS[@]}")
 }
 
 # A run begins with loops that are hot only once, over manifests and elliptic curves. On a small machine the second
 # compiler would delay the workers' start for them.
 optimize_run_later_if_small() {
     ! may_delay_compiler || JVM_OPTIONS+=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=400000
-        -XX:Tier4BackEdgeThreshold=400000)
+        -XX:Tier4BackEdgeThreshold=400000 "${EARLY_CIPHERS[@]}")
 }
 
 may_delay_compiler() { (($(nproc 2>/dev/null || echo 99) <= 2)) && ! user_sets "Tier4|CompileThreshold|$OPTION_FILES"; }

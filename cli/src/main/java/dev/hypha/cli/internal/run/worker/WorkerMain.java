@@ -133,14 +133,23 @@ public final class WorkerMain {
     }
 
     /// Adds the options of `hypha node` for a small machine, on which the second compiler takes its time from the
-    /// calls.
+    /// calls. The ciphers of TLS are excepted, as only that compiler uses the processor's AES.
     public static List<String> forProcessors(int processors, List<String> options) {
         return processors > 2
                 ? options
                 : Stream.concat(
-                                Stream.of("-XX:Tier4InvocationThreshold=40000", "-XX:Tier4CompileThreshold=100000"),
+                                Stream.of(
+                                        "-XX:Tier4InvocationThreshold=40000",
+                                        "-XX:Tier4CompileThreshold=100000",
+                                        "-XX:CompileCommand=quiet",
+                                        compilingEarly("GHASH::update"),
+                                        compilingEarly("CounterMode::crypt")),
                                 options.stream())
                         .toList();
+    }
+
+    private static String compilingEarly(String method) {
+        return "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider." + method + ",0.01";
     }
 
     public static void main(String[] arguments) {
