@@ -22,10 +22,10 @@ final class TypeRefusals {
     /// The refusal of a type that no list can admit.
     Optional<Refusal> byKind(TypeElement type) {
         if (is(type, "java.nio.file.Path") || is(type, "java.io.File")) {
-            return Optional.of(
-                    new Refusal(
-                            "it names a file of one machine",
-                            "pass its text as a String if the file is there on every node, or a DataFile, whose content travels"));
+            return Optional.of(new Refusal(
+                    "it names a file of one machine",
+                    "pass its text as a String if the file is there on every node, or a DataFile, whose content"
+                            + " travels"));
         }
         if (is(type, "java.util.stream.BaseStream")) {
             return Optional.of(new Refusal(

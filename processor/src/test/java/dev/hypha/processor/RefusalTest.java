@@ -195,9 +195,8 @@ final class RefusalTest {
             refusal(
                     "@DistributedFunction static int f(java.nio.file.Path file) { return 0; }",
                     "parameter 'file' of f is java.nio.file.Path, which cannot cross machines (it names a file of one"
-                            + " machine); pass its text as a String if the file is there on every node, or its"
-                            + " content as"
-                            + " a byte[]"),
+                            + " machine); pass its text as a String if the file is there on every node, or a DataFile,"
+                            + " whose content travels"),
             refusal("@DistributedFunction static int f(java.io.File file) { return 0; }", "pass its text as a String"),
             refusal(
                     "@DistributedFunction static int f(Exception any) { return 0; }",

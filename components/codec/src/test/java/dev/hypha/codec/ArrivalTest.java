@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.codec.Sample.Box;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.internal.DataFiles;
+import dev.hypha.spi.internal.FileReference;
 import java.lang.reflect.Array;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -39,7 +41,7 @@ class ArrivalTest {
 
     @Test
     void everyAdmittedTypeIsTried() {
-        List<Object> values = OddValues.all(random);
+        List<Object> values = oddValues();
         Set<Class<?>> tried = Stream.concat(values.stream(), OddContainers.around(values).stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
@@ -56,7 +58,7 @@ class ArrivalTest {
     @Test
     void oddValuesArriveEqual() {
         for (int round = 0; round < 20; round++) {
-            for (Object value : OddValues.all(random)) {
+            for (Object value : oddValues()) {
                 assertArrives(value, true);
                 for (Object around : within(value)) {
                     assertArrives(around, true);
@@ -125,6 +127,14 @@ class ArrivalTest {
             done.set(true);
             other.join();
         }
+    }
+
+    /// With files as they are between nodes, which releases and their fixtures do not have.
+    private List<Object> oddValues() {
+        List<Object> values = new ArrayList<>(OddValues.all(random));
+        values.add(DataFiles.of(new FileReference("k", 0, "- a  b \ud83d\ude00 ")));
+        values.add(DataFiles.of(new FileReference("k".repeat(64), 1L << 50, "1")));
+        return values;
     }
 
     private List<Object> some(List<Object> values) {

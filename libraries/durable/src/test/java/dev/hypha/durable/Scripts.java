@@ -1,9 +1,7 @@
 package dev.hypha.durable;
 
-import dev.hypha.DataFile;
 import dev.hypha.Shared;
 import dev.hypha.annotations.DistributedFunction;
-import java.nio.file.Path;
 import java.time.Month;
 import java.util.Collections;
 import java.util.List;
@@ -41,11 +39,6 @@ public final class Scripts {
     @DistributedFunction(name = "test.sharing")
     static List<Shared<String>> sharing(List<Shared<String>> given) {
         return List.of(new Shared<>("key"));
-    }
-
-    @DistributedFunction(name = "test.report")
-    static DataFile report() {
-        return DataFile.of(Path.of("report"));
     }
 
     @DistributedFunction(name = "test.repeatable", idempotent = true, checkpoint = Position.class)

@@ -104,7 +104,7 @@ class SubmitTest extends WithWorkers {
         assertTrue(shared.getMessage().contains("HYP-SHARE-004"), shared::toString);
         durable.submit("shared", ScriptsCalls.sharing(List.of()));
         assertTrue(failureOf("shared").message().contains("HYP-SHARE-004"));
-        Exception file = assertThrows(RuntimeException.class, () -> durable.submit("id", ScriptsCalls.report()));
+        Exception file = assertThrows(RuntimeException.class, () -> durable.submit("id", ReportsCalls.report()));
         assertTrue(file.getMessage().contains("HYP-FILE-004 a durable call"), file::toString);
         assertRefused("HYP-DUR-012", () -> durable.sleep("nap", ofDays(1)));
         assertRefused("HYP-DUR-020", () -> Durable.start(runtime, options()));

@@ -78,7 +78,7 @@ abstract class WithWorkers {
 
     void start(int concurrency, Consumer<LocalRuntimeBuilder> more) {
         LocalRuntimeBuilder builder = LocalRuntime.builder()
-                .functions(new ScriptsCatalogue(), new BankCatalogue())
+                .functions(new ScriptsCatalogue(), new BankCatalogue(), new ReportsCatalogue())
                 .bind(Scripts.class, scripts);
         more.accept(builder);
         runtime = builder.start();
