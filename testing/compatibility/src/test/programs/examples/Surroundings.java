@@ -1,8 +1,10 @@
 package examples;
 
 import dev.hypha.Call;
+import dev.hypha.DataFile;
 import dev.hypha.JoinScope;
 import dev.hypha.Shared;
+import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.checkpoint.Manifest;
 import dev.hypha.cluster.ClusterRuntime;
@@ -27,6 +29,7 @@ import org.slf4j.Logger;
 /// subclass, so its own declarations come first. Nothing here ever runs.
 abstract class Surroundings {
     ClusterRuntime runtime;
+    TaskContext task;
     TaskCheckpoints checkpoints;
     Discovery.Self self;
     Discovery.Listener listener;
@@ -44,6 +47,7 @@ abstract class Surroundings {
     int superstep;
     int partition;
     Path folder;
+    DataFile scan;
     List<String> files;
     List<String> shards;
     List<Month> months;
@@ -128,6 +132,13 @@ final class WordCount {
     @DistributedFunction(idempotent = true)
     static long words(String text) {
         return 0;
+    }
+}
+
+final class Videos {
+    @DistributedFunction(idempotent = true)
+    static DataFile toMp4(DataFile video) {
+        return video;
     }
 }
 
