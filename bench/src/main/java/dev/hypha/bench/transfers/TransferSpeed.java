@@ -179,45 +179,52 @@ public final class TransferSpeed {
 
     /// Returns the time from its first spawn to its last output.
     private double runHypha(Batch batch) throws IOException, InterruptedException {
-        String said = run(asUser(
-                System.getProperty(
-                        "hypha.bench.command", CHECKOUT.resolve("hypha").toString()),
-                "run",
-                "--ssh",
-                "host-1,host-2",
-                "--ssh-config",
-                config,
-                "--cpus",
-                PROCESSORS,
-                CHECKOUT.resolve("bench/src/main/programs/Copies.java"),
-                batch.name,
-                batch.seconds));
+        String said = run(
+                folder,
+                asUser(
+                        System.getProperty(
+                                "hypha.bench.command", CHECKOUT.resolve("hypha").toString()),
+                        "run",
+                        "--ssh",
+                        "host-1,host-2",
+                        "--ssh-config",
+                        config,
+                        "--cpus",
+                        PROCESSORS,
+                        CHECKOUT.resolve("bench/src/main/programs/Copies.java"),
+                        batch.name,
+                        batch.seconds));
         Matcher time = BATCH_TIME.matcher(said);
         Figures.check(said, true, time.find());
         return Double.parseDouble(time.group(1));
     }
 
+    /// Names the files without their folder, which the cleanup of one job would remove under another.
     private void runParallel(Batch batch) throws IOException, InterruptedException {
         String ssh =
                 "ssh -F " + config + " -o ControlMaster=auto -o ControlPersist=5 -o ControlPath=" + machines + "/%h";
-        Path list = Files.write(folder.resolve("inputs"), inputsOf(batch));
-        var _ = run(asUser(
-                "parallel",
-                "--will-cite",
-                "--ssh",
-                ssh,
-                "-S",
-                PROCESSORS + "/host-1," + PROCESSORS + "/host-2",
-                "--trc",
-                "{}.out",
-                work(batch),
-                "::::",
-                list));
+        Path list = Files.write(
+                folder.resolve("inputs"),
+                IntStream.range(0, batch.files).mapToObj(Integer::toString).toList());
+        var _ = run(
+                folder.resolve(batch.name),
+                asUser(
+                        "parallel",
+                        "--will-cite",
+                        "--ssh",
+                        ssh,
+                        "-S",
+                        PROCESSORS + "/host-1," + PROCESSORS + "/host-2",
+                        "--trc",
+                        "{}.out",
+                        work(batch),
+                        "::::",
+                        list));
     }
 
-    private String run(List<String> command) throws IOException, InterruptedException {
+    private String run(Path directory, List<String> command) throws IOException, InterruptedException {
         Process process = builder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();
         process.getOutputStream().close();
