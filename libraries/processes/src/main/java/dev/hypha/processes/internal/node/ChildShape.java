@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /// What is fixed when a child starts. Calls of one class share children if they have the same shape.
 ///
-/// @param processors those of its calls, if the child is told them
+/// @param processors those of its calls, if the variables or threads of the child depend on them
 /// @param kept the amounts of the resources whose units it keeps
 record ChildShape(long memoryBytes, OptionalInt processors, SortedMap<String, Integer> kept) {
     /// @param required the resources of a call

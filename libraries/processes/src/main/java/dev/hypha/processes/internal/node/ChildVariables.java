@@ -41,7 +41,7 @@ final class ChildVariables {
         return resources;
     }
 
-    /// Whether a child is told the processors of its calls.
+    /// Whether the variables or threads of a child depend on the processors of its calls.
     boolean useProcessors() {
         return useProcessors;
     }
