@@ -11,6 +11,7 @@ import dev.hypha.testkit.internal.mix.Feature;
 import dev.hypha.testkit.internal.mix.Invariant;
 import dev.hypha.testkit.internal.mix.Mix;
 import dev.hypha.testkit.internal.mix.MixHost;
+import dev.hypha.testkit.internal.mix.Plan;
 import dev.hypha.testkit.internal.mix.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -59,7 +61,7 @@ final class Ledger implements AutoCloseable {
     private final Deque<Checked> recent = new ArrayDeque<>();
     private final CallCounts counts = new CallCounts();
 
-    private record Checked(Mix mix, List<CallEvent> events, Circumstances around) {}
+    private record Checked(Mix mix, List<CallEvent> events, Function<CallHistory, Circumstances> touching) {}
 
     Ledger(Optional<EventFiles> files, Duration patience) {
         this.files = files;
@@ -95,7 +97,14 @@ final class Ledger implements AutoCloseable {
     /// @return a line for each violation
     List<String> balance(Mix mix, Set<Trouble> troubles, Set<String> gone, Leaks leaks)
             throws IOException, InterruptedException {
-        Checked round = new Checked(mix, new ArrayList<>(), new Circumstances(troubles, gone, List.of()));
+        return balance(mix, _ -> troubles, gone, leaks);
+    }
+
+    /// Likewise, if some troubles have touched only some calls.
+    List<String> balance(Mix mix, Function<Plan, Set<Trouble>> troubles, Set<String> gone, Leaks leaks)
+            throws IOException, InterruptedException {
+        Checked round = new Checked(
+                mix, new ArrayList<>(), call -> new Circumstances(troubles.apply(call.plan()), gone, List.of()));
         List<Violation> found = checkAtRest(round, leaks);
         for (Checked earlier : recent) {
             if (collect(earlier)) {
@@ -137,7 +146,7 @@ final class Ledger implements AutoCloseable {
 
     /// The logs of real nodes are not read, so only the simulation checks that a dropped call is in them.
     private static Stream<Violation> check(Checked round) {
-        return Checker.check(round.mix, round.events, round.around).stream()
+        return Checker.check(CallHistory.of(round.mix, round.events), round.touching).stream()
                 .filter(each ->
                         !(each.invariant() == Invariant.DETACHED && each.kind().contains("logged")));
     }

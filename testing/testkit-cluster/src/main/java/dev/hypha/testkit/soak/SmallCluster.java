@@ -8,6 +8,7 @@ import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.PortClaims;
 import dev.hypha.testkit.internal.mix.Circumstances.Trouble;
 import dev.hypha.testkit.internal.mix.Mix;
+import dev.hypha.testkit.internal.mix.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class SmallCluster implements AutoCloseable {
             .withPlacementTimeout(Ledger.PATIENCE)
             .withDrainTimeout(Ledger.PATIENCE);
 
+    private static final String CLOSING = "closing";
     private static final int LOAD_MILLIS_MAX = 100;
 
     private final Shape shape;
@@ -55,7 +57,7 @@ final class SmallCluster implements AutoCloseable {
                     random.nextBoolean() ? Change.NONE : random.nextInt(3) > 0 ? Change.DRAIN : Change.KILL);
         }
 
-        Set<Trouble> troubles() {
+        Set<Trouble> troubles(Plan call) {
             Set<Trouble> troubles = switch (change) {
                 case NONE -> EnumSet.noneOf(Trouble.class);
                 case DRAIN -> EnumSet.of(Trouble.CHANGED_WORKERS);
@@ -63,6 +65,9 @@ final class SmallCluster implements AutoCloseable {
             };
             if (queue < PATIENT.queueLength()) {
                 troubles.add(Trouble.FULL_NODE);
+            }
+            if (call.name().startsWith(CLOSING + ":")) {
+                troubles.add(Trouble.CLOSED_CALLER);
             }
             return troubles;
         }
@@ -92,7 +97,7 @@ final class SmallCluster implements AutoCloseable {
         ClusterRuntime client =
                 start(ClusterRuntime.builder().node("client").client().options(PATIENT));
         ClusterRuntime closing =
-                start(ClusterRuntime.builder().node("closing").client().options(PATIENT));
+                start(ClusterRuntime.builder().node(CLOSING).client().options(PATIENT));
         Await.until("all nodes see all workers", () -> started.stream().allMatch(this::seesAll));
 
         List<Load> loads = new ArrayList<>(List.of(Load.start(client, mix), Load.start(closing, mix)));
@@ -113,7 +118,7 @@ final class SmallCluster implements AutoCloseable {
         }
         closer.join();
         Set<String> killed = shape.change == Change.KILL ? Set.of("worker-" + shape.workers) : Set.of();
-        wrong.addAll(ledger.balance(mix, shape.troubles(), killed, () -> Leaks.of(client, workers)));
+        wrong.addAll(ledger.balance(mix, shape::troubles, killed, () -> Leaks.of(client, workers)));
         return wrong;
     }
 

@@ -34,11 +34,6 @@ public final class Checker {
         this.found = found;
     }
 
-    /// Returns all violations in the events of a cluster that is at rest. Each trouble may have touched any call.
-    public static List<Violation> check(Mix mix, Collection<CallEvent> events, Circumstances around) {
-        return check(CallHistory.of(mix, events), _ -> around);
-    }
-
     /// Returns all violations in the calls of a cluster that is at rest.
     ///
     /// @param touching gives the troubles that have touched a call
@@ -216,7 +211,7 @@ public final class Checker {
                 above = above.parent().orElse(null)) {
             CallHistory owner = calls.get(above.name());
             List<CallEvent> closes = owner == null ? List.of() : owner.all(Kind.SCOPE_CLOSED);
-            if (!closes.isEmpty()) {
+            if (!closes.isEmpty() && !mayOutliveCaller(call.plan(), above)) {
                 boolean ended = call.all(Kind.STARTED, Kind.ENDED).stream()
                         .allMatch(each -> each.nanos() <= closes.getLast().nanos());
                 require(
@@ -228,6 +223,12 @@ public final class Checker {
                                 : "ran after an ancestor's scope was closed");
             }
         }
+    }
+
+    /// A runtime that closes waits only for outcomes. Then its connections end, and with them the waits of its scopes.
+    private boolean mayOutliveCaller(Plan plan, Plan inScope) {
+        boolean mayOutliveOutcome = !plan.equals(inScope) || FailureCauses.mayTimeOut(plan);
+        return around.any(CLOSED_CALLER) && inScope.parent().isEmpty() && mayOutliveOutcome;
     }
 
     /// A parent does not stop either while it waits for a child on a silent node, or for a stubborn one.

@@ -49,6 +49,15 @@ class CheckerTest {
         assertEquals(List.of(Invariant.NO_LOSS), check("RETRIES", "FAILED:0:Lost", Set.of(Trouble.BROKEN_CONNECTION)));
     }
 
+    @Test
+    void aClosedCallerExcusesOnlyAFunctionThatHasOutlivedItsOutcome() {
+        String timedOut = "STARTED FAILED:0:TimedOut SCOPE_CLOSED ENDED";
+        Set<Trouble> closed = Set.of(Trouble.CLOSED_CALLER);
+        assertEquals(List.of(Invariant.SCOPES), check("SCOPES DEADLINES", timedOut, Set.of()));
+        assertEquals(List.of(), check("SCOPES DEADLINES", timedOut, closed));
+        assertEquals(List.of(Invariant.SCOPES), check("SCOPES", "STARTED SCOPE_CLOSED ENDED SUCCEEDED", closed));
+    }
+
     private static List<Invariant> check(String features, String events, Set<Trouble> troubles) {
         Set<Feature> wanted =
                 Stream.of(features.split(" ")).map(Feature::valueOf).collect(Collectors.toSet());
@@ -69,7 +78,8 @@ class CheckerTest {
                     parts.length > 1 ? Integer.parseInt(parts[1]) : 1,
                     parts.length > 2 ? parts[2] : ""));
         }
-        return Checker.check(plan.mix(), history, new Circumstances(troubles, Set.of(), List.of())).stream()
+        return Checker.check(CallHistory.of(plan.mix(), history), _ -> new Circumstances(troubles, Set.of(), List.of()))
+                .stream()
                 .map(Violation::invariant)
                 .toList();
     }
