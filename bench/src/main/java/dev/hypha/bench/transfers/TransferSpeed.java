@@ -106,6 +106,7 @@ public final class TransferSpeed {
             Batch first = new Batch("first", 1, 1, 0); // fills the hosts' caches of jars
             writeInputs(first);
             var _ = runHypha(first);
+            awaitCacheOfClasses();
             Figures.header(
                     "batch",
                     "files",
@@ -122,6 +123,13 @@ public final class TransferSpeed {
         } finally {
             link.destroy();
         }
+    }
+
+    /// After a build, the launcher makes it in the background, which would take a processor from the first batch.
+    private static void awaitCacheOfClasses() {
+        ProcessHandle.allProcesses()
+                .filter(each -> each.info().commandLine().orElse("").contains("-XX:AOTCacheOutput="))
+                .forEach(each -> each.onExit().join());
     }
 
     private void measure(Batch batch, boolean withParallel) throws Exception {
