@@ -67,7 +67,7 @@ final class Balancing {
         add(spawned, idOf(link), isFull);
     }
 
-    /// Records that the files of a call have arrived. If it still waits, it moves after the calls that have none yet.
+    /// Records that its files no longer hold a call. If it still waits, it moves after the calls that have none yet.
     void mayMoveAgain(SpawnedCall<?> spawned) {
         @Nullable NodeId at = placeOf(spawned);
         if (at != null && spawned.waitsInQueue()) {

@@ -4,6 +4,7 @@ import dev.hypha.DataFile;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.callee.CallRefusedException;
+import dev.hypha.core.internal.caller.FileTravels;
 import dev.hypha.core.internal.caller.ResultFolders;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.internal.DataFiles;
@@ -15,11 +16,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +30,7 @@ final class SpawnFiles implements FileCarrier.Spawned {
     private final ResultFolders owner;
     private final List<Runnable> pins = new ArrayList<>();
     private final Map<FileReference, Path> results = new HashMap<>();
-
-    /// The targets to which its files have travelled.
-    private final Set<Object> receivers = new HashSet<>();
-
-    private int travelling;
+    private final FileTravels travels = new FileTravels();
     private boolean ended;
 
     /// @param owner deletes the files of the result
@@ -95,24 +90,23 @@ final class SpawnFiles implements FileCarrier.Spawned {
 
     @Override
     public Runnable travels() {
-        synchronized (this) {
-            travelling++;
-            Optional.ofNullable(call.target()).ifPresent(receivers::add);
+        @Nullable Object receiver = call.target();
+        if (receiver == null) {
+            return () -> {};
         }
+        travels.begin(receiver, System.nanoTime());
         Balancing balancing = call.dispatcher.routing().balancing();
         balancing.stopsWaiting(call);
         return () -> {
-            synchronized (this) {
-                travelling--;
+            long stay = travels.end(System.nanoTime());
+            if (!call.isDone()) {
+                var unusedTimer = call.node().timers().afterNanos(stay, () -> balancing.mayMoveAgain(call));
             }
-            balancing.mayMoveAgain(call);
         };
     }
 
-    /// A call stays while its files travel, or two idle nodes would take it from each other. Once they have travelled,
-    /// it may move one more time, to a node that has run out of work.
-    synchronized boolean keepsCallInPlace() {
-        return travelling > 0 || receivers.size() > 1;
+    boolean keepsCallInPlace() {
+        return travels.keepCallInPlace(System.nanoTime());
     }
 
     // ---- the result

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -95,8 +94,7 @@ final class CalleeFiles implements FileCarrier.CalleeEnd {
     }
 
     private CompletableFuture<Void> send(long task, FileReference file, FileSnapshot snapshot) {
-        long transfer = transfers.incrementAndGet();
-        return sender.send(transfer, Optional.of(new FileMessage.Result(transfer, task, file)), snapshot);
+        return sender.send(new FileMessage.Result(transfers.incrementAndGet(), task, file), snapshot);
     }
 
     @Override

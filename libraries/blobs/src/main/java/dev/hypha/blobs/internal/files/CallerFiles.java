@@ -39,8 +39,11 @@ final class CallerFiles implements FileCarrier.End {
             sender.refuse(want.transfer());
             return;
         }
-        Runnable ending = call.orElseThrow().travels();
-        var _ = sender.send(want.transfer(), Optional.empty(), file.get()).whenComplete((_, _) -> ending.run());
+        // Behind the files of other calls nothing of it has travelled, so its call is still free to move.
+        var _ = sender.send(want.transfer(), file.get(), done -> {
+            Runnable ending = call.orElseThrow().travels();
+            var _ = done.whenComplete((_, _) -> ending.run());
+        });
     }
 
     private void receive(FileMessage.Result result) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /// Sends trees over one connection, one after the other, so that the first call can start early. Thread safe.
 final class FileSender {
@@ -42,9 +43,9 @@ final class FileSender {
 
     /// Queues a tree.
     ///
-    /// @param opening goes before its entries
+    /// @param beginning runs when it is the tree's turn, and gets the future that this method returns
     /// @return completes when the receiver has it, or fails with a [Trouble]. Cancelling it ends the transfer
-    CompletableFuture<Void> send(long transfer, Optional<FileMessage.Part> opening, FileSnapshot snapshot) {
+    CompletableFuture<Void> send(long transfer, FileSnapshot snapshot, Consumer<CompletableFuture<Void>> beginning) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         open.put(transfer, done);
         var _ = done.whenComplete((_, _) -> open.remove(transfer, done));
@@ -54,7 +55,7 @@ final class FileSender {
         thread.execute(() -> {
             try {
                 if (!done.isDone()) {
-                    opening.ifPresent(this::write);
+                    beginning.accept(done);
                     write(sendEntries(transfer, snapshot, done));
                 }
             } catch (RuntimeException | Error e) {
@@ -63,6 +64,11 @@ final class FileSender {
             }
         });
         return done;
+    }
+
+    /// Queues the tree of a result, which its receiver does not expect yet.
+    CompletableFuture<Void> send(FileMessage.Result opening, FileSnapshot snapshot) {
+        return send(opening.transfer(), snapshot, _ -> write(opening));
     }
 
     /// Answers a request for the file of a call that is no longer at the other end.

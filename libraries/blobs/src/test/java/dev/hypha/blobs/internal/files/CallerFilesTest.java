@@ -41,6 +41,7 @@ class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
 
     private final BlockingQueue<FileMessage> answers = new LinkedBlockingQueue<>();
     private final List<Path> results = new CopyOnWriteArrayList<>();
+    private final List<String> travels = new CopyOnWriteArrayList<>();
     private FileSnapshot argument;
     private FileDisk disk;
     private CallerFiles caller;
@@ -83,7 +84,8 @@ class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
 
     @Override
     public Runnable travels() {
-        return () -> {};
+        travels.add("begun");
+        return () -> travels.add("ended");
     }
 
     @Override
@@ -127,6 +129,19 @@ class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
             assertEquals(new FileMessage.Failed(transfer, ""), answers.take());
         }
         assertEquals(new FileMessage.Entry(4, FileTree.Kind.FILE, 3, ""), answers.take());
+    }
+
+    @Test
+    void aFileThatWaitsBehindAnotherDoesNotHoldItsCall() throws Exception {
+        argument = FileSnapshot.of(Files.write(folder.resolve("passed"), new byte[2 * FileSender.WINDOW]));
+        say(new FileMessage.Want(1, TASK, "ab"), new FileMessage.Want(2, TASK, "ab"));
+        assertInstanceOf(FileMessage.Entry.class, answers.take());
+        assertEquals(List.of("begun"), travels);
+
+        say(new FileMessage.Stop(2, "its call has moved"), new FileMessage.Stop(1, "its call has ended"));
+        say(new FileMessage.Ack(FileSender.WINDOW), new FileMessage.Want(3, TASK + 1, "ab"));
+        Await.until(() -> answers.contains(new FileMessage.Failed(3, "")));
+        assertEquals(List.of("begun", "ended"), travels);
     }
 
     @Test
