@@ -103,10 +103,7 @@ public final class TransferSpeed {
         Process link = ready(asUser(
                 java, "-cp", System.getProperty("java.class.path"), SlowLink.class.getName(), LINK_PORT, "gate", 22));
         try {
-            Batch first = new Batch("first", 1, 1, 0); // fills the hosts' caches of jars
-            writeInputs(first);
-            var _ = runHypha(first);
-            awaitCacheOfClasses();
+            fillCaches();
             Figures.header(
                     "batch",
                     "files",
@@ -125,8 +122,15 @@ public final class TransferSpeed {
         }
     }
 
-    /// After a build, the launcher makes it in the background, which would take a processor from the first batch.
-    private static void awaitCacheOfClasses() {
+    /// A host gets its jars in the first run, and archives their classes in the second. After a build, the launcher also
+    /// makes its own cache in the background, which would take a processor from the first batch.
+    private void fillCaches() throws IOException, InterruptedException {
+        Batch first = new Batch("first", HOSTS * PROCESSORS, 1, Size.of(1, 0));
+        writeInputs(first);
+        for (int run = 0; run < 2; run++) {
+            var _ = runHypha(first);
+            checkAndDeleteOutputs(first);
+        }
         ProcessHandle.allProcesses()
                 .filter(each -> each.info().commandLine().orElse("").contains("-XX:AOTCacheOutput="))
                 .forEach(each -> each.onExit().join());
