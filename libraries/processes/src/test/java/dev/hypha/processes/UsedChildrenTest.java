@@ -14,6 +14,7 @@ import dev.hypha.Shared;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.annotations.OwnProcess;
 import dev.hypha.blobs.Sharing;
+import dev.hypha.core.internal.children.ResidentMemory;
 import dev.hypha.testkit.cluster.ClusterSetup;
 import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
@@ -51,31 +52,31 @@ class UsedChildrenTest {
 
         /// The collector frees this memory, as it does that of an image of OpenCV.
         @DistributedFunction
-        static long withGarbage() throws InterruptedException {
+        static long withGarbage() {
             Arena.ofAuto().allocate(100 << 20).fill((byte) 1);
-            Thread.sleep(100); // for the samples of the node
+            lastFor(ResidentMemory.PERIOD); // a child reads its memory no more often
             return Parser.pid();
         }
 
         @DistributedFunction(idempotent = true, timeLimit = "1m")
-        static long keep(int megabytes, boolean inBuffer) throws InterruptedException {
+        static long keep(int megabytes, boolean inBuffer) {
             KEPT.add(
                     inBuffer
                             ? ByteBuffer.allocateDirect(megabytes << 20)
                             : Arena.global().allocate(megabytes << 20).fill((byte) 1));
-            Thread.sleep(300);
+            Await.until("the node's kill", () -> ResidentMemory.ofThisProcess() <= 256 << 20);
             return Parser.pid();
         }
 
         @DistributedFunction
-        static long keepOnce(int megabytes) throws InterruptedException {
+        static long keepOnce(int megabytes) {
             return keep(megabytes, false);
         }
 
         @DistributedFunction(timeLimit = "300ms")
-        static long withFonts() throws InterruptedException {
+        static long withFonts() {
             if (!hasFonts) {
-                Thread.sleep(1_500);
+                lastFor(Duration.ofMillis(1_500));
                 hasFonts = true;
             }
             return Parser.pid();
@@ -102,10 +103,14 @@ class UsedChildrenTest {
 
         @Override
         public void close() throws IOException {
-            long begun = System.nanoTime();
-            Await.until(() -> System.nanoTime() - begun > Duration.ofSeconds(6).toNanos());
+            lastFor(Duration.ofSeconds(6));
             Files.createFile(folder.resolve("committed"));
         }
+    }
+
+    private static void lastFor(Duration time) {
+        long begun = System.nanoTime();
+        Await.until(() -> System.nanoTime() - begun > time.toNanos());
     }
 
     @Test
