@@ -4,6 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +110,18 @@ final class ClassPath {
             files.filter(file -> file.toString().endsWith(".class")).forEach(classes::add);
         }
         return classes;
+    }
+
+    static URL[] urls(List<Path> entries) {
+        return entries.stream().map(ClassPath::url).toArray(URL[]::new);
+    }
+
+    private static URL url(Path entry) {
+        try {
+            return entry.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     static String text(List<Path> entries) {

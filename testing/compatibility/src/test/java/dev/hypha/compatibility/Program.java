@@ -7,6 +7,7 @@ import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
+import javax.annotation.processing.Processor;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -27,6 +30,7 @@ import javax.tools.ToolProvider;
 record Program(String name, List<Path> classPath, List<String> options) {
     private static final Path SOURCES = Path.of("src", "test", "programs");
     private static final Map<List<Object>, Path> COMPILED = new HashMap<>();
+    private static final Map<List<Path>, ClassLoader> PROCESSORS = new HashMap<>();
     private static final JavaCompiler JAVAC = ToolProvider.getSystemJavaCompiler();
 
     /// Keeps the jars open, as reading their indexes takes longer than compiling a program.
@@ -69,7 +73,6 @@ record Program(String name, List<Path> classPath, List<String> options) {
     }
 
     private static Path compile(List<Path> folders, List<Path> hypha) throws IOException {
-
         Path classes = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "program");
 
         List<Path> sources = new ArrayList<>();
@@ -78,20 +81,23 @@ record Program(String name, List<Path> classPath, List<String> options) {
                 found.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
             }
         }
-        String path = ClassPath.text(hypha);
-        List<String> options = List.of(
-                "-d",
-                classes.toString(),
-                "-classpath",
-                path,
-                "-processorpath",
-                ClassPath.text(ClassPath.ofProcessor(hypha)),
-                "-nowarn");
-        if (!JAVAC.getTask(null, FILES, null, options, null, FILES.getJavaFileObjectsFromPaths(sources))
-                .call()) {
+        List<String> options = List.of("-d", classes.toString(), "-classpath", ClassPath.text(hypha), "-nowarn");
+        var task = JAVAC.getTask(null, FILES, null, options, null, FILES.getJavaFileObjectsFromPaths(sources));
+        task.setProcessors(processorsOf(hypha));
+        if (!task.call()) {
             throw new AssertionError("the program in " + folders + " does not compile with " + hypha.getFirst());
         }
         return classes;
+    }
+
+    /// With `-processorpath`, javac would ask the class path of this JVM first, and so always find today's.
+    private static List<Processor> processorsOf(List<Path> hypha) {
+        ClassLoader loader = PROCESSORS.computeIfAbsent(
+                ClassPath.ofProcessor(hypha),
+                path -> new URLClassLoader(ClassPath.urls(path), ClassLoader.getPlatformClassLoader()));
+        return ServiceLoader.load(Processor.class, loader).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
     }
 
     /// The same class files with the artifacts of another version of Hypha.

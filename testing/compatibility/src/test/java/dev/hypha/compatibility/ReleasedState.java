@@ -2,7 +2,6 @@ package dev.hypha.compatibility;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -106,7 +105,7 @@ record ReleasedState(String name, List<Path> jars) {
 
     /// Loads its classes into this JVM, in addition to the current ones. The libraries are shared.
     URLClassLoader loader() {
-        return new URLClassLoader(name, urls(), new LibrariesOnly());
+        return new URLClassLoader(name, ClassPath.urls(jars), new LibrariesOnly());
     }
 
     /// Runs an action with the classes and services of a released version.
@@ -120,18 +119,6 @@ record ReleasedState(String name, List<Path> jars) {
             return action.call();
         } finally {
             thread.setContextClassLoader(before);
-        }
-    }
-
-    private URL[] urls() {
-        return jars.stream().map(ReleasedState::url).toArray(URL[]::new);
-    }
-
-    private static URL url(Path jar) {
-        try {
-            return jar.toUri().toURL();
-        } catch (MalformedURLException e) {
-            throw new IllegalStateException(e);
         }
     }
 

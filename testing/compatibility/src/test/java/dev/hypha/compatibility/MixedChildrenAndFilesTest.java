@@ -1,0 +1,46 @@
+package dev.hypha.compatibility;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+
+import dev.hypha.testkit.internal.ChildJvm;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Batches with child processes and with files, while one worker still runs the last release.
+@Timeout(300)
+@Tag("process")
+class MixedChildrenAndFilesTest {
+    private static final Path CHILDREN = Path.of("src/test/programs/children");
+    private static final Path FILES = Path.of("src/test/programs/files");
+
+    @Test
+    void bothClientsGetTheirResults(@TempDir Path folder) throws Exception {
+        Program released =
+                Program.of("released", List.of(CHILDREN), ReleasedState.newest().classPath());
+        Program today = Program.of("today", List.of(CHILDREN, FILES), ClassPath.all());
+        try (ChildJvm first = released.node(1);
+                ChildJvm _ = today.nodeBeside(first, 1)) {
+            for (Program each : List.of(released, today)) {
+                try (ChildJvm client = each.run("shop.Scans", List.of(first.endpoint(), "released-1", "today-1"))) {
+                    for (String node : List.of("released-1", "today-1")) {
+                        assertHas(client.await(node + " ends the bad one as"), "HYP-PROC-001");
+                        assertHas(client.await(node + " then reads"), "reads 7");
+                    }
+                    assertHas(client.await("the sum is"), "5050");
+                }
+            }
+
+            String invoice =
+                    Files.writeString(folder.resolve("invoice"), "tea ").toString();
+            try (ChildJvm client = today.run("shop.Invoices", List.of(first.endpoint(), invoice, "released-1"))) {
+                assertHas(client.await("has read"), "tea ".repeat(10));
+                assertHas(client.await("the pinned call says"), "node released-1 has no function shop.Invoices.same");
+            }
+        }
+    }
+}
