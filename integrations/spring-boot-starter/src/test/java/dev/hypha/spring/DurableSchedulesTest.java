@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.Durable;
+import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.DurableSchedule;
 import dev.hypha.spring.internal.DurableAutoConfiguration;
 import dev.hypha.testkit.internal.Await;
@@ -57,6 +58,24 @@ class DurableSchedulesTest {
                 Apps.refusal(application.withPropertyValues("monthly=soon")),
                 "Reports.monthly",
                 "'soon' is no cron expression");
+    }
+
+    @Test
+    void aPauseOutlastsARestartWithOtherTimes(@TempDir Path folder) {
+        ApplicationContextRunner application = Apps.bare("hypha.durable.path=" + folder.resolve("calls.db"))
+                .withConfiguration(AutoConfigurations.of(DurableAutoConfiguration.class))
+                .withBean(Reports.class);
+        application.withPropertyValues("monthly=@monthly").run(context -> {
+            DurableOperator operator = context.getBean(Durable.class).operator();
+            Await.until(() -> operator.schedules().size() == 2);
+            operator.pauseSchedule("monthly");
+        });
+        application.withPropertyValues("monthly=@yearly").run(context -> {
+            DurableOperator operator = context.getBean(Durable.class).operator();
+            Await.until(() -> operator.schedules().getFirst().expression().equals("@yearly"));
+            assertEquals(
+                    List.of("monthly"), List.copyOf(operator.pausedSchedules().keySet()));
+        });
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Lists, explains and controls durable calls. Thread safe. All methods throw [DurableException] if the store is
-/// unavailable or the policy forbids the request, and those that change a call if its id is unknown.
+/// unavailable or the policy forbids the request, and those that change a call or a schedule if that is unknown.
 public interface DurableOperator {
     /// Stands for all functions in [#pause] and [#resume].
     String ALL_FUNCTIONS = "*";
@@ -101,10 +101,16 @@ public interface DurableOperator {
     /// @param expression its cron expression
     /// @param zone the id of its time zone
     /// @param function the name of the function that it runs
-    /// @param next its next occurrence; in the past while the last run has not ended
+    /// @param next its next occurrence; in the past while the last run has not ended, or a pause skips it
     /// @param lastId the id of its last run, as long as that is stored
     record Schedule(
             String name, String expression, String zone, String function, Instant next, Optional<String> lastId) {}
+
+    /// The runs of a [#backfillSchedule], the oldest first.
+    ///
+    /// @param submitted the ids of those that it has stored
+    /// @param known the ids of those that were stored already, in whatever state; they do not run again
+    record Backfill(List<String> submitted, List<String> known) {}
 
     /// Returns a view whose requests need the permissions of a user in addition to those of this node.
     ///
@@ -248,6 +254,65 @@ public interface DurableOperator {
     ///
     /// @return in the order of their names
     List<Schedule> schedules();
+
+    /// Lists the schedules that [#pauseSchedule] has paused.
+    ///
+    /// @return when each was paused, by their names, in order; empty if only workers of a release without
+    ///     such pauses can be asked
+    default Map<String, Instant> pausedSchedules() {
+        return Map.of();
+    }
+
+    /// Stops the occurrences and the backfills of a schedule, also after restarts and when it is defined again. A run
+    /// that is under way continues, and other calls of its function are not affected.
+    ///
+    /// @param name the schedule
+    /// @return false if it was already paused
+    default boolean pauseSchedule(String name) {
+        throw new UnsupportedOperationException("pauseSchedule");
+    }
+
+    /// Ends a [#pauseSchedule]. The occurrences until now are skipped; [#backfillSchedule] makes up for them.
+    ///
+    /// @param name the schedule
+    /// @return false if it was not paused
+    default boolean resumeSchedule(String name) {
+        throw new UnsupportedOperationException("resumeSchedule");
+    }
+
+    /// Runs a schedule once now, also while it is paused. Its next occurrence stays. Each request is another run, so
+    /// after an error look at [Schedule#lastId] before you repeat it.
+    ///
+    /// @param name the schedule
+    /// @return the id of the run, whose [Durable#due] is the present time
+    /// @throws DurableException if another run of the schedule has not ended
+    default String triggerSchedule(String name) {
+        throw new UnsupportedOperationException("triggerSchedule");
+    }
+
+    /// Runs the past occurrences of a schedule between two times: one at a time, the oldest first, and in turns with
+    /// those that come due. Each finds its time in [Durable#due]. One that fails does not stop the others.
+    ///
+    /// An occurrence whose run is still stored does not run again, so it is safe to repeat the request within the
+    /// retention.
+    ///
+    /// @param name the schedule
+    /// @param from the first time, inclusive
+    /// @param to the last time, inclusive; one in the future counts as now
+    /// @return the ids of the runs, which have not ended yet
+    /// @throws DurableException if there are more than 1,000 occurrences, or fewer with large arguments;
+    ///     then none is stored
+    default Backfill backfillSchedule(String name, Instant from, Instant to) {
+        throw new UnsupportedOperationException("backfillSchedule");
+    }
+
+    /// Removes a schedule with its pause, and cancels the waiting runs of its backfills. A run that is under way
+    /// continues. A program that defines the schedule at its start brings it back.
+    ///
+    /// @param name the schedule
+    default void removeSchedule(String name) {
+        throw new UnsupportedOperationException("removeSchedule");
+    }
 
     /// Lists the limits.
     ///

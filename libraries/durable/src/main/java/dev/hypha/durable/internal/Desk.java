@@ -33,7 +33,7 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
         return transaction.store();
     }
 
-    private void wakeAll() {
+    void wakeAll() {
         transaction.afterCommit().accept(service::wakeAll);
     }
 
@@ -116,6 +116,10 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
     boolean reschedule(String id, Timing timing) {
         CallRow row = controlled(row(id));
         rights.require(Permission.CALL, row.kind().function());
+        if (ScheduleDesk.backfillOf(row).isPresent()) {
+            throw Errors.wrongState("'" + id + "' is part of a backfill, and would overlap other runs at another time;"
+                    + " pause its schedule, or cancel it");
+        }
         boolean moved = store().orders().reschedule(row.seq(), id, timing);
         wakeAll();
         return moved;

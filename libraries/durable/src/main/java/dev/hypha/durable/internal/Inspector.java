@@ -48,6 +48,7 @@ final class Inspector {
     // Read on first use, because most calls need none of them.
     private @Nullable List<Queries.Worker> workers;
     private @Nullable List<String> paused;
+    private @Nullable Set<String> pausedSchedules;
     private @Nullable Map<String, Limit> limits;
     private final Map<String, Optional<CallRow>> holders = new HashMap<>();
 
@@ -254,6 +255,10 @@ final class Inspector {
     }
 
     private String whyQueued(CallRow row) {
+        Optional<String> schedule = ScheduleDesk.backfillOf(row);
+        if (schedule.isPresent()) {
+            return whyBackfillWaits(schedule.get());
+        }
         if (row.place().equals("held") || row.place().equals("delayed")) {
             return whyLimited(row);
         }
@@ -283,6 +288,16 @@ final class Inspector {
                                         ? ""
                                         : " on a worker that has this function in "
                                                 + row.kind().unit()));
+    }
+
+    private String whyBackfillWaits(String schedule) {
+        if (pausedSchedules().contains(schedule)) {
+            return "it is part of a backfill, and the schedule '" + schedule
+                    + "' is paused; see 'hypha durable schedule resume'";
+        }
+        return workers().isEmpty()
+                ? "no worker uses this store at present"
+                : "it is part of a backfill, and waits for its turn among the runs of the schedule '" + schedule + "'";
     }
 
     private static String needsOf(CallRow row) {
@@ -348,6 +363,13 @@ final class Inspector {
             paused = queries.paused();
         }
         return paused;
+    }
+
+    private Set<String> pausedSchedules() {
+        if (pausedSchedules == null) {
+            pausedSchedules = desk.store().schedules().pauses().all().keySet();
+        }
+        return pausedSchedules;
     }
 
     private Map<String, Limit> limits() {

@@ -1,6 +1,7 @@
 package dev.hypha.durable.internal;
 
 import dev.hypha.durable.CallQuery;
+import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.Limit;
 import dev.hypha.durable.Start;
@@ -121,6 +122,45 @@ record NodeOperator(DurableService service, List<Identity> users) implements Dur
     @Override
     public List<Schedule> schedules() {
         return rules().schedules();
+    }
+
+    @Override
+    public Map<String, Instant> pausedSchedules() {
+        try {
+            return requester()
+                    .ask(new Request.ListPausedSchedules(), Request.PausedSchedules.class)
+                    .since();
+        } catch (DurableException e) {
+            if (e.kind() != DurableException.Kind.INVALID) {
+                throw e;
+            }
+            return Map.of(); // all workers are of a release that cannot tell, and lists of schedules must go on working
+        }
+    }
+
+    @Override
+    public boolean pauseSchedule(String name) {
+        return requester().ask(new Request.PauseSchedule(name, true), Boolean.class);
+    }
+
+    @Override
+    public boolean resumeSchedule(String name) {
+        return requester().ask(new Request.PauseSchedule(name, false), Boolean.class);
+    }
+
+    @Override
+    public String triggerSchedule(String name) {
+        return requester().ask(new Request.TriggerSchedule(name), String.class);
+    }
+
+    @Override
+    public Backfill backfillSchedule(String name, Instant from, Instant to) {
+        return requester().ask(new Request.BackfillSchedule(name, from, to), Backfill.class);
+    }
+
+    @Override
+    public void removeSchedule(String name) {
+        var _ = requester().ask(new Request.RemoveSchedule(name), Boolean.class);
     }
 
     @Override

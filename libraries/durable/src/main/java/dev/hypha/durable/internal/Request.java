@@ -16,6 +16,7 @@ import dev.hypha.durable.internal.store.Inbox;
 import dev.hypha.durable.internal.store.Queries;
 import dev.hypha.durable.internal.store.Replies;
 import dev.hypha.durable.internal.store.Submissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,12 @@ import java.util.TreeSet;
     @JsonSubTypes.Type(value = Request.SendOrStart.class, name = "send-or-start"),
     @JsonSubTypes.Type(value = Request.Ask.class, name = "ask"),
     @JsonSubTypes.Type(value = Request.ReadReply.class, name = "reply"),
-    @JsonSubTypes.Type(value = Request.ReadPublished.class, name = "published")
+    @JsonSubTypes.Type(value = Request.ReadPublished.class, name = "published"),
+    @JsonSubTypes.Type(value = Request.PauseSchedule.class, name = "pause-schedule"),
+    @JsonSubTypes.Type(value = Request.ListPausedSchedules.class, name = "paused-schedules"),
+    @JsonSubTypes.Type(value = Request.TriggerSchedule.class, name = "trigger-schedule"),
+    @JsonSubTypes.Type(value = Request.BackfillSchedule.class, name = "backfill-schedule"),
+    @JsonSubTypes.Type(value = Request.RemoveSchedule.class, name = "remove-schedule")
 })
 sealed interface Request<T> {
     /// Carries the request out.
@@ -62,7 +68,10 @@ sealed interface Request<T> {
 
     /// Whether it may be sent again when its answer was lost.
     default boolean repeatable() {
-        return true;
+        return switch (this) {
+            case Retry _, ForceRetry _, Delete _, TriggerSchedule _, RemoveSchedule _ -> false;
+            default -> true;
+        };
     }
 
     /// What a request does to the store.
@@ -79,6 +88,7 @@ sealed interface Request<T> {
             case Submit _, Signal _, Send _, SendOrStart _, Cancel _, ForceCancel _, Delete _, Reschedule _ ->
                 Effect.JOINS;
             case Ask _, Retry _, ForceRetry _, Pause _, DefineLimit _, DefineSchedule _, Unschedule _ -> Effect.COMMITS;
+            case PauseSchedule _, TriggerSchedule _, BackfillSchedule _, RemoveSchedule _ -> Effect.COMMITS;
             case Find _,
                     ReadEnding _,
                     Unfinished _,
@@ -90,6 +100,7 @@ sealed interface Request<T> {
                     ListCalls _,
                     Count _,
                     ListRules _,
+                    ListPausedSchedules _,
                     StoreId _ -> Effect.READS;
         };
     }
@@ -105,6 +116,7 @@ sealed interface Request<T> {
             case Ask it -> new Send(it.id, it.message.topic(), it.message.key(), "").subject();
             case Reschedule it -> "the new time of '" + it.id + "'";
             case DefineSchedule it -> "the schedule '" + it.name + "'";
+            case BackfillSchedule it -> "the backfill of '" + it.name + "'";
             case ListCalls it -> "the list " + new TreeSet<>(it.query.states()) + Json.write(it.query.in());
             case Status it when it.seq.isPresent() -> new Status(it.id, OptionalLong.empty()).subject();
             case Cancel it when it.seq.isPresent() -> new Cancel(it.id, OptionalLong.empty()).subject();
@@ -206,11 +218,6 @@ sealed interface Request<T> {
             desk.retry(desk.row(id, seq), false);
             return true;
         }
-
-        @Override
-        public boolean repeatable() {
-            return false;
-        }
     }
 
     record Delete(String id) implements Request<Boolean> {
@@ -218,11 +225,6 @@ sealed interface Request<T> {
         public Boolean at(Desk desk) {
             desk.delete(id);
             return true;
-        }
-
-        @Override
-        public boolean repeatable() {
-            return false;
         }
     }
 
@@ -276,11 +278,6 @@ sealed interface Request<T> {
             desk.retry(desk.row(id), true);
             return true;
         }
-
-        @Override
-        public boolean repeatable() {
-            return false;
-        }
     }
 
     record Send(String id, String topic, String key, String json) implements Request<Boolean> {
@@ -333,4 +330,42 @@ sealed interface Request<T> {
     }
 
     record Published(Map<String, String> values) {}
+
+    record PauseSchedule(String name, boolean paused) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            return paused ? new ScheduleDesk(desk).pause(name) : new ScheduleDesk(desk).resume(name);
+        }
+    }
+
+    record PausedSchedules(Map<String, Instant> since) {}
+
+    record ListPausedSchedules() implements Request<PausedSchedules> {
+        @Override
+        public PausedSchedules at(Desk desk) {
+            return new PausedSchedules(new ScheduleDesk(desk).paused());
+        }
+    }
+
+    record TriggerSchedule(String name) implements Request<String> {
+        @Override
+        public String at(Desk desk) {
+            return new ScheduleDesk(desk).trigger(name);
+        }
+    }
+
+    record BackfillSchedule(String name, Instant from, Instant to) implements Request<DurableOperator.Backfill> {
+        @Override
+        public DurableOperator.Backfill at(Desk desk) {
+            return new ScheduleDesk(desk).backfill(name, from, to);
+        }
+    }
+
+    record RemoveSchedule(String name) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            new ScheduleDesk(desk).remove(name);
+            return true;
+        }
+    }
 }

@@ -11,6 +11,7 @@ import dev.hypha.sql.spi.Table;
 import dev.hypha.sql.spi.TableProvider;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -37,7 +38,13 @@ public final class DurableTables implements TableProvider {
             Optional<String> limitKey) {}
 
     record ScheduleRow(
-            String name, String expression, String zone, String function, Instant nextAt, Optional<String> lastId) {}
+            String name,
+            String expression,
+            String zone,
+            String function,
+            Instant nextAt,
+            Optional<String> lastId,
+            Optional<Instant> pausedAt) {}
 
     /// For [java.util.ServiceLoader].
     public DurableTables() {}
@@ -50,15 +57,21 @@ public final class DurableTables implements TableProvider {
                         "schedules",
                         "The schedules of durable calls.",
                         ScheduleRow.class,
-                        (scan, rows) -> operator(scan)
-                                .schedules()
-                                .forEach(it -> rows.accept(new ScheduleRow(
-                                        it.name(),
-                                        it.expression(),
-                                        it.zone(),
-                                        it.function(),
-                                        it.next(),
-                                        it.lastId())))));
+                        DurableTables::readSchedules));
+    }
+
+    private static void readSchedules(ClusterScan scan, Consumer<ScheduleRow> rows) {
+        DurableOperator operator = operator(scan);
+        Map<String, Instant> paused = operator.pausedSchedules();
+        operator.schedules()
+                .forEach(it -> rows.accept(new ScheduleRow(
+                        it.name(),
+                        it.expression(),
+                        it.zone(),
+                        it.function(),
+                        it.next(),
+                        it.lastId(),
+                        Optional.ofNullable(paused.get(it.name())))));
     }
 
     private static DurableOperator operator(ClusterScan scan) {

@@ -7,15 +7,11 @@ import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
-import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Origin;
-import dev.hypha.durable.internal.data.Timing;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,10 +19,8 @@ import java.util.function.Consumer;
 
 /// The schedules, and the calls of their occurrences.
 public final class Schedules {
-    private static final String DUE = """
-            SELECT name, expression, zone, definition, callers, due FROM $schedules s
-            WHERE due <= {now} AND (SELECT 1 FROM $queue WHERE seq = s.last_seq) IS NULL
-            """;
+    private static final String DUE =
+            ScheduleRow.SELECT + "due <= {now} AND (SELECT 1 FROM $queue WHERE seq = s.last_seq) IS NULL";
 
     private final Database database;
     private final String storeId;
@@ -36,14 +30,33 @@ public final class Schedules {
     /// @param callers the column as it is stored
     public record Owner(String function, String callers) {}
 
-    private record Due(String name, String expression, String zone, String definition, String callers, long due) {}
+    /// Statements for a schedule that is locked.
+    interface Change<T> {
+        T make(Sql sql, ScheduleRow row) throws SQLException;
+    }
 
     Schedules(Database database, String storeId) {
         this.database = database;
         this.storeId = storeId;
     }
 
-    /// Stores a schedule. With the same times it keeps its next occurrence, also one that it has missed.
+    public SchedulePauses pauses() {
+        return new SchedulePauses(database);
+    }
+
+    public Backfills backfills() {
+        return new Backfills(database, storeId);
+    }
+
+    /// Returns empty if the name is unknown.
+    static <T> Optional<T> change(Database database, String name, Change<T> change) {
+        return database.transaction(sql -> {
+            Optional<ScheduleRow> row = ScheduleRow.lock(sql, name);
+            return row.isEmpty() ? Optional.empty() : Optional.of(change.make(sql, row.get()));
+        });
+    }
+
+    /// Stores a schedule. It keeps its pause, and with the same times its next occurrence, also one that it has missed.
     public void define(String name, Cron cron, EncodedCall call, List<String> callers) {
         var _ = database.run(Database.Mode.TRANSACTION, true, sql -> {
             sql.update(
@@ -67,13 +80,13 @@ public final class Schedules {
     }
 
     /// An occurrence whose function is gone would keep the schedule from ever running again.
-    private static int replaceUnstarted(Sql sql, String name, EncodedCall call, List<String> callers)
-            throws SQLException {
+    static int replaceUnstarted(Sql sql, String name, EncodedCall call, List<String> callers) throws SQLException {
         CallKind kind = call.kind();
-        long[] unstarted = sql.longs("""
-                UPDATE $queue SET queue = ? WHERE seq = (SELECT last_seq FROM $schedules WHERE name = ?)
-                    AND runs = 0 AND steps = 0 AND state = 'ready' RETURNING seq
-                """, kind.queue(), name);
+        long[] unstarted = sql.longs(
+                "UPDATE $queue SET queue = ? WHERE seq = (SELECT " + SchedulePauses.LAST_RUN
+                        + " FROM $schedules s WHERE name = ?) AND runs = 0 AND steps = 0 AND state = 'ready' RETURNING seq",
+                kind.queue(),
+                name);
         return sql.update(
                 """
                 UPDATE $calls SET function_id = ?, function_name = ?, priority = ?, placement = ?, unit = ?,
@@ -90,8 +103,16 @@ public final class Schedules {
                 unstarted);
     }
 
+    /// Also ends its pause and its backfills. Returns false if the name is unknown.
     public boolean remove(String name) {
-        return database.single(sql -> sql.update("DELETE FROM $schedules WHERE name = ?", name)) > 0;
+        return database.transaction(sql -> {
+            if (sql.update("DELETE FROM $schedules WHERE name = ?", name) == 0) {
+                return false;
+            }
+            SchedulePauses.forget(sql, name);
+            Backfills.cancelAll(sql, name);
+            return true;
+        });
     }
 
     public Optional<Owner> owner(String name) {
@@ -103,10 +124,8 @@ public final class Schedules {
 
     public List<DurableOperator.Schedule> all() {
         return database.read(sql -> sql.query(
-                """
-                SELECT name, expression, zone, function_name, due, (SELECT id FROM $calls WHERE seq = s.last_seq) AS id
-                FROM $schedules s ORDER BY name
-                """,
+                "SELECT name, expression, zone, function_name, due, (SELECT id FROM $calls WHERE seq = "
+                        + SchedulePauses.LAST_RUN + ") AS id FROM $schedules s ORDER BY name",
                 row -> new DurableOperator.Schedule(
                         row.getString("name"),
                         row.getString("expression"),
@@ -116,47 +135,71 @@ public final class Schedules {
                         Sql.optional(row, "id"))));
     }
 
-    /// Submits one call for each schedule that is due and whose last run has ended.
+    /// Submits a run for the present moment, also during a pause.
+    ///
+    /// @return its id; empty if the name is unknown
+    public Optional<String> trigger(String name) {
+        return change(database, name, (sql, row) -> {
+            refuseOverlap(sql, row, "trigger the schedule later");
+            ScheduleRow.Decoded schedule = row.decode();
+            for (long time = sql.now(); ; time++) {
+                if (time % 1_000 == 0) {
+                    continue; // whole seconds are the ids of occurrences
+                }
+                NewCall run = schedule.runAt(Instant.ofEpochMilli(time));
+                Submissions.Stored stored = insert(sql, run);
+                if (stored.earlier().isEmpty()) {
+                    row.setLastRun(sql, stored.seq());
+                    return run.id();
+                }
+            }
+        });
+    }
+
+    /// Starts one run for each schedule whose last run has ended: of a backfill, or of an occurrence that is due.
     ///
     /// @param damage receives the error of each schedule that cannot be read
     /// @return the number of calls
     public int fire(Consumer<DurableException> damage) {
-        int fired = 0;
-        for (Due due : database.read(sql -> sql.query(DUE, Schedules::readDue))) {
-            Cron cron;
-            EncodedCall call;
-            Origin origin;
-            try {
-                cron = Cron.of(due.expression(), ZoneId.of(due.zone()));
-                call = Json.read(due.definition(), EncodedCall.class);
-                call.checkSize();
-                origin = new Origin("", Origin.readCallers(due.callers()), Optional.empty());
-            } catch (RuntimeException e) {
-                damage.accept(Errors.damaged("the schedule '" + due.name() + "' cannot be read"));
-                continue;
+        // Read first, so that a backfill does not lose its turn when a run ends in between.
+        List<ScheduleRow> allDue = database.read(sql -> sql.query(DUE, ScheduleRow::read));
+        int fired = backfills().release(damage);
+        for (ScheduleRow due : allDue) {
+            Optional<ScheduleRow.Decoded> schedule = decode(due, damage);
+            if (schedule.isPresent()) {
+                fired += database.transaction(sql -> fire(sql, due, schedule.get()));
             }
-            fired += database.transaction(sql -> fire(sql, due, cron, call, origin));
         }
         return fired;
     }
 
-    private int fire(Sql sql, Due due, Cron cron, EncodedCall call, Origin origin) throws SQLException {
-        // Read again after the lock, because another worker may have fired it, or an operator retried its last run.
+    static Optional<ScheduleRow.Decoded> decode(ScheduleRow row, Consumer<DurableException> damage) {
+        try {
+            return Optional.of(row.decode());
+        } catch (DurableException e) {
+            damage.accept(e);
+            return Optional.empty();
+        }
+    }
+
+    private int fire(Sql sql, ScheduleRow due, ScheduleRow.Decoded schedule) throws SQLException {
+        // Read again after the lock, because another worker may have fired it, or an operator given an order.
         if (!sql.exists("SELECT 1 FROM $schedules WHERE name = ? {skip}", due.name())
-                || !sql.query(DUE + " AND name = ?", Schedules::readDue, due.name())
+                || !sql.query(DUE + " AND name = ?", ScheduleRow::read, due.name())
                         .contains(due)) {
             return 0;
         }
         Instant now = Instant.ofEpochMilli(Math.max(sql.now(), due.due()));
-        Instant occurrence = latest(cron, Instant.ofEpochMilli(due.due()), now);
-        Timing timing = new Timing(0, OptionalLong.of(occurrence.toEpochMilli()), OptionalLong.empty());
-        NewCall run = new NewCall(Names.occurrenceId(due.name(), occurrence), call, timing, Optional.empty(), origin);
+        Instant occurrence = latest(schedule.cron(), Instant.ofEpochMilli(due.due()), now);
         return sql.update(
                 "UPDATE $schedules SET due = ?, last_seq = ? WHERE name = ?",
-                cron.next(now).toEpochMilli(),
-                Submissions.insert(sql, run, OptionalLong.empty(), storeId, database.name())
-                        .seq(),
+                schedule.cron().next(now).toEpochMilli(),
+                insert(sql, schedule.runAt(occurrence)).seq(),
                 due.name());
+    }
+
+    private Submissions.Stored insert(Sql sql, NewCall run) throws SQLException {
+        return Submissions.insert(sql, run, OptionalLong.empty(), storeId, database.name());
     }
 
     /// Finds the last occurrence up to `now` by halving, because there may be a million since `first`.
@@ -175,23 +218,20 @@ public final class Schedules {
         return latest;
     }
 
-    private static Due readDue(ResultSet row) throws SQLException {
-        return new Due(
-                row.getString("name"),
-                row.getString("expression"),
-                row.getString("zone"),
-                row.getString("definition"),
-                row.getString("callers"),
-                row.getLong("due"));
-    }
-
     /// Makes a run that is retried the last one of its schedule, so that no other overlaps it.
     static void resume(Sql sql, String name, long seq) throws SQLException {
-        if (sql.exists("SELECT 1 FROM $schedules WHERE name = ? {lock}", name)
-                && sql.exists(
-                        "SELECT 1 FROM $queue WHERE seq = (SELECT last_seq FROM $schedules WHERE name = ?)", name)) {
-            throw Errors.wrongState("another run of the schedule '" + name + "' has not ended; retry this one later");
+        Optional<ScheduleRow> row = ScheduleRow.lock(sql, name);
+        if (row.isPresent()) {
+            refuseOverlap(sql, row.get(), "retry this one later");
+            row.get().setLastRun(sql, seq);
         }
-        sql.update("UPDATE $schedules SET last_seq = ? WHERE name = ?", seq, name);
+    }
+
+    private static void refuseOverlap(Sql sql, ScheduleRow row, String remedy) throws SQLException {
+        Optional<String> unfinished = row.unfinishedRun(sql);
+        if (unfinished.isPresent()) {
+            throw Errors.wrongState("another run of the schedule '" + row.name() + "' has not ended; " + remedy
+                    + ", or cancel '" + unfinished.get() + "'");
+        }
     }
 }
