@@ -38,6 +38,7 @@ public final class DurableGroup implements CommandGroup {
                 .add("reschedule", _ -> new DurableOrders.Reschedule(surroundings))
                 .add("pause", _ -> new DurableOrders.Pause(surroundings))
                 .add("resume", _ -> new DurableOrders.Resume(surroundings))
+                .add("schedule", rest -> ScheduleCommands.tree(surroundings, rest))
                 .add("schema", _ -> new DurableSchemaCommand())
                 .below(new CommandLine(new Calls()));
     }

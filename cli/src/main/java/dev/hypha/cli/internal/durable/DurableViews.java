@@ -36,7 +36,7 @@ final class DurableViews {
                     .forEach(state ->
                             calls.put(DisplayText.lower(state), counts.calls().getOrDefault(state, 0L)));
             List<String> paused = operator.paused();
-            List<DurableOperator.Schedule> schedules = operator.schedules();
+            List<ScheduleCommands.Listed> schedules = ScheduleCommands.Listed.all(operator);
             Map<String, String> limits = new TreeMap<>();
             operator.limits().forEach((name, limit) -> limits.put(name, limit.toString()));
             print(
@@ -64,8 +64,7 @@ final class DurableViews {
                         limits.forEach((name, limit) -> facts.add("limit " + name, limit));
                         schedules.forEach(it -> facts.add(
                                 "schedule " + it.name(),
-                                it.function() + " at '" + it.expression() + "' " + it.zone() + ", next "
-                                        + time(it.next())));
+                                it.function() + " at '" + it.expression() + "' " + it.zone() + ", " + it.state()));
                         facts.print(out());
                     });
             return OK;
