@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Adds durable calls to every console that has this artifact.
 public final class DurableConsole implements ConsolePart.Provider {
@@ -23,7 +25,11 @@ public final class DurableConsole implements ConsolePart.Provider {
     @Override
     public ConsolePart open(ClusterRuntime runtime, ConsolePart.Events events) {
         DurableOperator operator = Durable.of(runtime).operator();
-        return new Part(operator, new DurableRoutes(operator, events).routes());
+        DurableRoutes calls = new DurableRoutes(operator, events);
+        return new Part(
+                operator,
+                Stream.concat(calls.routes().stream(), new ScheduleRoutes(calls).routes().stream())
+                        .toList());
     }
 
     private static final class Part implements ConsolePart {
@@ -43,7 +49,10 @@ public final class DurableConsole implements ConsolePart.Provider {
 
         private Duration look(DurableOperator operator) throws InterruptedException {
             try {
-                findings = findingsOf(operator.counts(), operator.paused());
+                findings = findingsOf(
+                        operator.counts(),
+                        operator.paused(),
+                        operator.pausedSchedules().keySet());
                 hadStore = true;
             } catch (DurableException e) {
                 // Workers that are down or deny the request say nothing about a store.
@@ -58,7 +67,8 @@ public final class DurableConsole implements ConsolePart.Provider {
             return hadStore ? PERIOD : PERIOD_WITHOUT_STORE;
         }
 
-        private static List<Finding> findingsOf(DurableOperator.Counts counts, List<String> paused) {
+        private static List<Finding> findingsOf(
+                DurableOperator.Counts counts, List<String> paused, Set<String> pausedSchedules) {
             List<Finding> found = new ArrayList<>();
             long failed = counts.calls().getOrDefault(CallState.FAILED, 0L);
             if (failed > 0) {
@@ -82,6 +92,13 @@ public final class DurableConsole implements ConsolePart.Provider {
                         "Durable calls wait for a worker",
                         "The oldest has been due for " + Finding.text(counts.oldestDue()) + ".",
                         "durable?state=queued"));
+            }
+            if (!pausedSchedules.isEmpty()) {
+                found.add(new Finding(
+                        Finding.Severity.UNUSUAL,
+                        Finding.text(pausedSchedules.size(), "schedule") + " paused",
+                        "The occurrences of " + String.join(", ", pausedSchedules) + " are skipped.",
+                        "durable"));
             }
             return found;
         }

@@ -47,9 +47,22 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
             List<DurableLimit> limits) {}
 
     record DurableSchedule(
-            String name, String expression, String zone, String function, Instant next, Optional<String> lastId) {
-        static DurableSchedule of(DurableOperator.Schedule it) {
-            return new DurableSchedule(it.name(), it.expression(), it.zone(), it.function(), it.next(), it.lastId());
+            String name,
+            String expression,
+            String zone,
+            String function,
+            Instant next,
+            Optional<String> lastId,
+            Optional<Instant> pausedSince) {
+        static DurableSchedule of(DurableOperator.Schedule it, Map<String, Instant> paused) {
+            return new DurableSchedule(
+                    it.name(),
+                    it.expression(),
+                    it.zone(),
+                    it.function(),
+                    it.next(),
+                    it.lastId(),
+                    Optional.ofNullable(paused.get(it.name())));
         }
     }
 
@@ -115,7 +128,7 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
                 order("resume", "Ends a pause.", Permission.ADMINISTER, DurableFunction.class, this::resume));
     }
 
-    private DurableOperator as(ApiRequest request) {
+    DurableOperator as(ApiRequest request) {
         return operator.onBehalfOf(request.user().identity());
     }
 
@@ -125,13 +138,16 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
             DurableOperator.Counts counts = view.counts();
             Map<String, Long> calls = new TreeMap<>();
             counts.calls().forEach((state, count) -> calls.put(state.name().toLowerCase(Locale.ROOT), count));
+            Map<String, Instant> pausedSchedules = view.pausedSchedules();
             return new DurableStore(
                     true,
                     calls,
                     counts.oldestDue(),
                     counts.workers(),
                     view.paused(),
-                    view.schedules().stream().map(DurableSchedule::of).toList(),
+                    view.schedules().stream()
+                            .map(each -> DurableSchedule.of(each, pausedSchedules))
+                            .toList(),
                     view.limits().entrySet().stream()
                             .map(each -> new DurableLimit(
                                     each.getKey(), each.getValue().toString()))
@@ -219,7 +235,7 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
         return recorded(request, as(request).resume(function), "resumed the durable calls of " + function);
     }
 
-    private DurableChange recorded(ApiRequest request, boolean changed, String what) {
+    DurableChange recorded(ApiRequest request, boolean changed, String what) {
         if (changed) {
             events.add("durable", request.user().identity() + " " + what);
         }
@@ -234,7 +250,7 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
                 .answers(DurableChange.class, translated(handler));
     }
 
-    private static <T extends Record> Route.Handler<T> translated(Route.Handler<T> handler) {
+    static <T extends Record> Route.Handler<T> translated(Route.Handler<T> handler) {
         return request -> {
             try {
                 return handler.handle(request);

@@ -1,12 +1,14 @@
-import { html, useApi, post, go, withQuery, count, date, duration, short, Action, Badge, Empty, Facts, Form, Loaded, Table } from "hypha";
+import { html, useApi, useState, post, go, withQuery, count, date, duration, short, Action, Badge, Empty, Facts, Form, Loaded, Table } from "hypha";
 
 const STATES = ["delayed", "queued", "running", "waiting", "succeeded", "failed", "cancelled"];
-const TONES = { succeeded: "good", running: "good", failed: "bad", queued: "warn", received: "good", unread: "warn", refused: "warn" };
+const TONES = { succeeded: "good", running: "good", failed: "bad", queued: "warn", received: "good", unread: "warn", refused: "warn", paused: "warn" };
 
 const State = ({ of }) => html`<${Badge} state=${of} tone=${TONES[of] ?? "plain"} />`;
 const Link = ({ id, children }) => html`<a href="#/${withQuery("durable", { id })}">${children ?? id}</a>`;
+const times = (schedule) => `${schedule.expression} (${schedule.zone})`;
 
 export default function Durable({ query }) {
+  if (query.schedule) return html`<${Schedule} key=${query.schedule} name=${query.schedule} />`;
   return query.id ? html`<${Call} key=${query.id} id=${query.id} />` : html`<${Store} query=${query} />`;
 }
 
@@ -34,7 +36,8 @@ function Store({ query }) {
         ${schedules.length > 0 && html`<section>
           <h2>Schedules</h2>
           <${Table} label="Schedules" rows=${schedules} id=${(it) => it.name} columns=${["Schedule", "Times", "Function", "Next", "Last run"]}
-            cells=${(it) => [it.name, `${it.expression} (${it.zone})`, short(it.function), date(it.next), it.lastId && html`<${Link} id=${it.lastId} />`]} />
+            cells=${(it) => [html`<a href="#/${withQuery("durable", { schedule: it.name })}">${it.name}</a>`, times(it), short(it.function),
+              it.pausedSince ? html`<${State} of="paused" />` : date(it.next), it.lastId && html`<${Link} id=${it.lastId} />`]} />
         </section>`}
         ${limits.length > 0 && html`<section>
           <h2>Limits</h2>
@@ -59,10 +62,73 @@ function Calls({ query: { state, prefix, after } }) {
       ${calls.length === 0 && (state || prefix
         ? html`<${Empty} title="No call fits"><a href="#/durable">Show all</a>.<//>`
         : html`<${Empty} title="No durable calls yet">A program stores them with <code>Durable.submit</code>.<//>`)}
-      <${Table} label="Calls" rows=${calls} id=${(call) => call.id} columns=${["Call", "Function", "State", "Submitted"]}
-        cells=${(call) => [html`<${Link} id=${call.id} />`, short(call.function), html`<${State} of=${call.state} /><div>${call.reason}</div>`, date(call.submitted)]} />
+      <${CallTable} calls=${calls} />
       ${next && html`<p><a href="#/${withQuery("durable", { state, prefix, after: next })}">Older calls</a></p>`}`}
     <//>
+  </section>`;
+}
+
+function CallTable({ calls }) {
+  return html`<${Table} label="Calls" rows=${calls} id=${(call) => call.id} columns=${["Call", "Function", "State", "Submitted"]}
+    cells=${(call) => [html`<${Link} id=${call.id} />`, short(call.function), html`<${State} of=${call.state} /><div>${call.reason}</div>`, date(call.submitted)]} />`;
+}
+
+function Schedule({ name }) {
+  const store = useApi("durable");
+  const schedule = store.data?.schedules.find((it) => it.name === name);
+  const order = (verb) => post(`durable/schedule/${verb}`, { name });
+  return html`
+    <h1>Schedule ${name} ${schedule?.pausedSince && html`<${State} of="paused" />`}</h1>
+    <${Loaded} from=${store}>${() => !schedule
+      ? html`<section><${Empty} title="No schedule has this name"><a href="#/durable">Show all</a>.<//></section>`
+      : html`
+        <section>
+          <${Facts} of=${{
+            Times: times(schedule),
+            Function: schedule.function,
+            "Paused since": schedule.pausedSince && date(schedule.pausedSince),
+            Next: schedule.pausedSince ? null : date(schedule.next),
+            "Last run": schedule.lastId && html`<${Link} id=${schedule.lastId} />`,
+          }} />
+          <div class="row">
+            <${Action} run=${() => order(schedule.pausedSince ? "resume" : "pause")}>${schedule.pausedSince ? "Resume" : "Pause"}<//>
+            <${Action} confirm="Run ${name} once now?" run=${() => order("trigger")}>Run now<//>
+            <${Action} danger confirm="Remove ${name}, and cancel its backfills? A program that defines it at its start brings it back."
+              run=${async () => { await order("remove"); go("durable"); }}>Remove<//>
+          </div>
+        </section>
+        <${Backfill} name=${name} />
+        <${Runs} name=${name} />`}
+    <//>`;
+}
+
+function Backfill({ name }) {
+  const [runs, setRuns] = useState();
+  const instant = (local) => (local ? new Date(local).toISOString() : undefined);
+  async function send({ from, to }) {
+    setRuns(undefined);
+    setRuns(await post("durable/schedule/backfill", { name, from: instant(from), to: instant(to) }));
+  }
+  return html`<section>
+    <h2>Backfill</h2>
+    <p class="muted">Runs past occurrences one at a time, except those that are stored. Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}.</p>
+    <${Form} button="Backfill" send=${send}>
+      <div class="row">
+        <label>From <input name="from" type="datetime-local" required /></label>
+        <label>To, or empty for now <input name="to" type="datetime-local" /></label>
+      </div>
+    <//>
+    ${runs && html`<p role="status">${count(runs.submitted.length)} submitted, ${count(runs.known.length)} stored already</p>`}
+  </section>`;
+}
+
+function Runs({ name }) {
+  const prefix = `hypha:schedule/${name}/`;
+  const { calls = [], next } = useApi("durable/calls", { prefix }).data ?? {};
+  return calls.length > 0 && html`<section>
+    <h2>Runs</h2>
+    <${CallTable} calls=${calls} />
+    ${next && html`<p><a href="#/${withQuery("durable", { prefix, after: next })}">Older runs</a></p>`}
   </section>`;
 }
 
