@@ -529,6 +529,7 @@ Commands:
   reschedule  Gives a call that has not started another time.
   pause       Starts no more calls on any worker, until they are resumed.
   resume      Ends a pause, or all pauses.
+  schedule    Lists, pauses, resumes, triggers, backfills and removes schedules.
   schema      Prints the tables as SQL for PostgreSQL, for Flyway or an
                 administrator.
 

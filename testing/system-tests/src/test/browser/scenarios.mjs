@@ -95,6 +95,33 @@ const scenarios = {
     await page.getByRole("heading", { name: "refund/12 succeeded" }).waitFor();
   },
 
+  async schedule() {
+    const runs = (state) => page.getByRole("row", { name: new RegExp(`hypha:schedule/leap/.* ${state}`) });
+    await page.goto(address.href);
+    await open("Durable calls");
+    await page.getByRole("link", { name: "leap", exact: true }).click();
+    await press("Pause");
+    await page.getByRole("heading", { name: "Schedule leap paused" }).waitFor();
+    await open("Now");
+    await link("1 schedule paused").click();
+    await page.getByRole("row", { name: /^leap .* paused/ }).getByRole("link").click();
+    await press("Run now");
+    await runs("succeeded").waitFor();
+    await page.getByLabel("From", { exact: true }).fill("2016-01-01T00:00");
+    await page.getByLabel("To, or empty for now").fill("2021-01-01T00:00");
+    await press("Backfill");
+    await see("2 submitted, 0 stored already");
+    await runs("queued").nth(1).waitFor();
+    await inspect(page, "schedule");
+    await page.setViewportSize({ width: 375, height: 800 });
+    await inspect(page, "schedule-phone");
+    await press("Resume");
+    await runs("succeeded").nth(2).waitFor();
+    await press("Remove");
+    await page.getByRole("heading", { name: "Durable calls" }).waitFor();
+    await page.getByRole("heading", { name: "Schedules" }).waitFor({ state: "hidden" });
+  },
+
   async timeline() {
     const lane = (name) => page.getByRole("group", { name });
     await page.goto(address.href);

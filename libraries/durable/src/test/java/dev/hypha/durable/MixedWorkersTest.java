@@ -1,24 +1,16 @@
 package dev.hypha.durable;
 
-import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMillis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hypha.local.LocalRuntime;
 import dev.hypha.testkit.internal.Await;
-import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
-import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,22 +27,9 @@ class MixedWorkersTest extends WithWorkers {
         private Released() {}
 
         public static void main(String[] keys) throws InterruptedException {
-            ChildJvm.endWithParent();
             Scripts scripts = new Scripts();
             scripts.define("order", Released::order);
-            LocalRuntime runtime = LocalRuntime.builder()
-                    .functions(new ScriptsCatalogue())
-                    .bind(Scripts.class, scripts)
-                    .start();
-            Durable.start(
-                    runtime,
-                    DurableOptions.of(Stream.of(keys)
-                            .map(each -> each.split("=", 2))
-                            .collect(Collectors.toMap(each -> each[0], each -> each[1]))));
-            Runtime.getRuntime().addShutdownHook(new Thread(runtime::close));
-            System.out.println("runs "
-                    + Durable.class.getProtectionDomain().getCodeSource().getLocation());
-            new CountDownLatch(1).await();
+            ReleasedJvm.work(keys, scripts, _ -> {});
         }
 
         static String order() throws InterruptedException {
@@ -70,34 +49,7 @@ class MixedWorkersTest extends WithWorkers {
     }
 
     private ChildJvm startReleased(String release) throws IOException {
-        Path jars = Checkout.file("testing/compatibility/released/" + release);
-        Stream<Path> released = Stream.of(
-                        "annotations",
-                        "runtime-api",
-                        "runtime-core",
-                        "runtime-local",
-                        "codec",
-                        "checkpoint",
-                        "placement",
-                        "security",
-                        "transport",
-                        "membership",
-                        "checkpoint-jdbc",
-                        "durable")
-                .map(name -> jars.resolve(name + ".jar"));
-        Stream<Path> others = JvmCommand.ownClassPath().stream()
-                .filter(each -> !each.toString().contains("target")
-                        || each.toString().contains("testkit-support")
-                        || each.endsWith("test-classes"));
-        ChildJvm worker = JvmCommand.of(
-                        Released.class,
-                        database.keys().entrySet().stream()
-                                .map(Object::toString)
-                                .toArray(String[]::new))
-                .classPath(Stream.concat(released, others).toList())
-                .start();
-        assertHas(worker.await("runs "), release);
-        return worker;
+        return ReleasedJvm.start(release, Released.class, database);
     }
 
     private void signalAll(String name) {

@@ -129,6 +129,13 @@ class BrowserTest {
 
     @Test
     @Order(3)
+    void aScheduleIsPausedTriggeredBackfilledResumedAndRemoved() throws Exception {
+        dev.defineSchedule();
+        run("schedule");
+    }
+
+    @Test
+    @Order(3)
     void aModuleIsFoundAndCalledAndASharedValueIsListed() throws Exception {
         DeployKey key = DeployKey.read(Path.of(dev.jvm()
                 .await("--deploy-key ")

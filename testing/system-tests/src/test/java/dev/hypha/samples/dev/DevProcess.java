@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.cli.Main;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.durable.Cron;
+import dev.hypha.durable.Durable;
 import dev.hypha.samples.workers.Program;
 import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
@@ -11,6 +14,8 @@ import java.io.IOException;
 import java.io.Reader;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 
@@ -40,6 +45,18 @@ record DevProcess(ChildJvm jvm, URI address) implements AutoCloseable {
                 .orElseThrow()
                 .get("endpoint")
                 .asText();
+    }
+
+    /// Defines a schedule `leap`, which runs on each 29 February.
+    void defineSchedule() throws Exception {
+        try (ClusterRuntime client = ClusterRuntime.builder()
+                .cluster(DevCluster.NAME)
+                .peers(peer())
+                .connectTimeout(Duration.ofMinutes(2))
+                .client()
+                .start()) {
+            Durable.of(client).schedule("leap", Cron.of("0 12 29 2 *", ZoneOffset.UTC), RefundsCalls.price(1));
+        }
     }
 
     /// Runs a command of `hypha` against this cluster, and returns its output.

@@ -104,6 +104,7 @@ class RestTest {
         registers();
         plans();
         durableCalls();
+        schedules();
         units();
         alerts();
         sql();
@@ -489,6 +490,35 @@ class RestTest {
         assertEquals(
                 "1011",
                 curl.get("/durable/call?id=refund/12").at("/published/cents").asText());
+    }
+
+    private static void schedules() throws Exception {
+        dev.defineSchedule();
+        String leap = "{\"name\": \"leap\"}";
+        assertHas(
+                curl.expect(404, "POST", "/durable/schedule/pause", "-d", "{\"name\": \"lap\"}")
+                        .toString(),
+                "one of: leap");
+        assertTrue(
+                curl.post("/durable/schedule/pause", "-d", leap).get("changed").asBoolean());
+        assertTrue(curl.get("/durable").at("/schedules/0/pausedSince").isTextual());
+        assertHas(dev.hypha("sql", "SELECT name FROM schedules WHERE paused_at IS NOT NULL"), "leap");
+        assertHas(curl.post("/durable/schedule/trigger", "-d", leap).get("id").asText(), "hypha:schedule/leap/");
+        String range =
+                "{\"name\": \"leap\", \"from\": \"2016-01-01T00:00:00Z\", \"to\": \"2021-01-01T00:00:00+01:00\"}";
+        curl.expect(400, "POST", "/durable/schedule/backfill", "-d", range.replace("2016", "2022"));
+        curl.expect(400, "POST", "/durable/schedule/backfill", "-d", range.replace("2016-01-01T", "at "));
+        assertEquals(
+                2,
+                curl.post("/durable/schedule/backfill", "-d", range)
+                        .get("submitted")
+                        .size());
+        curl.post("/durable/schedule/resume", "-d", leap);
+        curl.await(
+                "/durable/calls?state=succeeded&prefix=hypha:schedule/leap/",
+                it -> it.get("calls").size() == 3);
+        curl.post("/durable/schedule/remove", "-d", leap);
+        assertEquals(0, curl.get("/durable").get("schedules").size());
     }
 
     private static void nodes() throws Exception {

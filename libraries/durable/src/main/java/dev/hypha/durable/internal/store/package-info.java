@@ -10,11 +10,13 @@
 /// | state | meaning |
 /// |---|---|
 /// | `delayed` | it has a limit, and joins the line of its key when it is due |
-/// | `held` | it is in that line |
+/// | `held` | it is in that line; without a lane, it is a run of a backfill: see `Backfills` |
 /// | `ready` | a worker may claim it when it is due; with `waiting`, it is a parked parent |
 /// | `alone` | like `ready`, but two workers have crashed with it; an `owner` is making room for it |
 /// | `running` | its `owner` runs it, and may write as long as the `token` is the same |
 /// | `dead` | it has an outcome, but holds its ordered key: as a dead letter, or until its work is undone |
+///
+/// The `dead` row with the number -1 belongs to no call: see `SchedulePauses`.
 ///
 /// The table `waits` has all else that belongs to a call. New kinds of rows need no migration, so releases can share a
 /// store, and an upgrade needs no right to change tables. A kind keeps its form; another form is a new kind.
@@ -34,6 +36,7 @@
 /// | `published` | that of the value | `PublishedValues` |
 /// | `continued`, `keys` | none | `Continuations`, `MessageKeys` |
 /// | `successor` | the number of the call before it | `Successors` |
+/// | `pause` | that of a schedule | `SchedulePauses` |
 @NullMarked
 package dev.hypha.durable.internal.store;
 
