@@ -71,7 +71,7 @@ final class Balancing {
     void mayMoveAgain(SpawnedCall<?> spawned) {
         @Nullable NodeId at = placeOf(spawned);
         if (at != null && spawned.waitsInQueue()) {
-            add(spawned, at, false);
+            add(spawned, at, spawned.target() instanceof CallerLink link && isFullFor(link, spawned));
         }
     }
 
@@ -107,10 +107,14 @@ final class Balancing {
     /// These would otherwise stay behind calls that cannot move.
     private void addHeldBack(CallerLink link) {
         for (SpawnedCall<?> each : link.outgoing().heldBack(HELD_BACK_MAX)) {
-            if (link.callee().rooms().isFull(each.call().placement().rules().resources())) {
+            if (isFullFor(link, each)) {
                 add(each, link.peerId(), true);
             }
         }
+    }
+
+    private static boolean isFullFor(CallerLink link, SpawnedCall<?> spawned) {
+        return link.callee().rooms().isFull(spawned.call().placement().rules().resources());
     }
 
     /// A call stays if its node may remember something for its idempotency key or affinity, which is worth the wait,

@@ -90,11 +90,7 @@ final class SpawnFiles implements FileCarrier.Spawned {
 
     @Override
     public Runnable travels() {
-        @Nullable Object receiver = call.target();
-        if (receiver == null) {
-            return () -> {};
-        }
-        travels.begin(receiver, System.nanoTime());
+        travels.begin(System.nanoTime());
         Balancing balancing = call.dispatcher.routing().balancing();
         balancing.stopsWaiting(call);
         return () -> {

@@ -108,6 +108,26 @@ class FileTravelTest extends FileFixture {
         assertFalse(blocker.isDone());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"node-1", "node-2"})
+    void aCallThatHasWaitedOnFullWorkersGoesToTheFirstWithRoom(String freed) throws Exception {
+        ClusterRuntime client = start(2, "");
+        for (String node : List.of("node-1", "node-2")) {
+            var _ = client.spawn(StudioCalls.sizeAlone(
+                            node.equals(freed) ? gate() + "-first" : gate(), sparse("for-" + node, 1), new byte[0])
+                    .on(Placement.onNode(new NodeId(node))));
+        }
+        Studio.Gate first = Studio.gate(gate() + "-first");
+        Await.until(() -> !first.nodes.isEmpty() && !Studio.gate(gate()).nodes.isEmpty());
+        JoinHandle<Long> waiting =
+                client.spawn(StudioCalls.sizeAlone(gate() + "-first", sparse("third", 100), new byte[0]));
+        Await.until(() -> received("node-1") + received("node-2") > 100);
+
+        first.open.countDown();
+        assertEquals(100, waiting.join());
+        assertEquals(List.of(freed, freed), first.nodes);
+    }
+
     @Test
     @Tag("trial")
     void aModelReachesEachWorkerOnce() throws Exception {

@@ -241,6 +241,24 @@ abstract class FilesContract extends FileFixture {
         readers.forEach(each -> assertFails(each, "HYP-FILE-003"));
     }
 
+    @Test
+    void aWriteShowsAlsoIfAllCallsHaveMovedTheirLinks() throws Exception {
+        DataFile input = sparse("input", 17 << 20);
+        List<JoinHandle<Void>> calls = new ArrayList<>(runtime().spawnEverywhere(StudioCalls.stamp(gate(), input)));
+        calls.addAll(runtime().spawnEverywhere(StudioCalls.stamp(gate(), input)));
+        for (Studio.Gate each : List.of(Studio.gate(gate()), Studio.gate(gate() + "-moved"))) {
+            Await.until(() -> each.folders.size() == calls.size());
+            each.open.countDown();
+        }
+        calls.forEach(each -> assertFails(each, "HYP-FILE-003"));
+    }
+
+    @Test
+    void theNameOfANewFolderMayEndWithADot() throws Exception {
+        runtime().spawn(StudioCalls.split(text("lines", "a"))).join().saveAs(folder.resolve("new/."));
+        assertEquals("a", Files.readString(folder.resolve("new/a")));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {100, 17 << 20})
     void anArgumentOfOneCallIsNoLink(long bytes) throws Exception {

@@ -110,6 +110,16 @@ final class Studio {
         Files.writeString(file.path(), "scribbled");
     }
 
+    /// Moves its file away when all calls have theirs, and writes to it when they all have done that.
+    @DistributedFunction
+    static void stamp(String gate, DataFile file) throws IOException, InterruptedException {
+        pass(gate);
+        Path own = Files.move(file.path(), TaskContext.current().folder().resolve("own"));
+        pass(gate + "-moved");
+        var _ = own.toFile().setWritable(true);
+        Files.writeString(own, "stamp", StandardOpenOption.APPEND);
+    }
+
     /// Changes neither the size nor the time, as a program does that edits tags.
     @DistributedFunction
     static void retag(DataFile file) throws IOException, InterruptedException {

@@ -71,6 +71,9 @@ final class FileSaving {
         try {
             return target.toRealPath();
         } catch (NoSuchFileException e) {
+            if (target.endsWith(".")) { // what does not exist cannot be made under that name
+                return behindLinks(Objects.requireNonNull(target.getParent()));
+            }
             return Files.isSymbolicLink(target)
                     ? behindLinks(target.resolveSibling(Files.readSymbolicLink(target)))
                     : target;

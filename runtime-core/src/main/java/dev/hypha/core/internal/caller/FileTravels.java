@@ -1,22 +1,18 @@
 package dev.hypha.core.internal.caller;
 
-import java.util.HashSet;
-import java.util.Set;
-
 /// Decides whether the files of a waiting call keep it on its node. Thread safe.
 ///
 /// A call stays while its files travel, or two idle nodes would take it from each other. Then it stays for as long
-/// again, because a move would cost that time, and most calls start sooner. It moves only once with files.
+/// again, because a move would cost that time, and most calls start sooner. The times of all its nodes add up, so
+/// it moves ever more seldom.
 public final class FileTravels {
-    private final Set<Object> receivers = new HashSet<>();
     private int travelling;
     private long begunNanos;
     private long endedNanos;
     private long spentNanos;
 
     /// Records that a file begins to travel.
-    public synchronized void begin(Object receiver, long now) {
-        receivers.add(receiver);
+    public synchronized void begin(long now) {
         if (travelling++ == 0) {
             begunNanos = now;
         }
@@ -34,6 +30,6 @@ public final class FileTravels {
     }
 
     public synchronized boolean keepCallInPlace(long now) {
-        return travelling > 0 || receivers.size() > 1 || (!receivers.isEmpty() && now - endedNanos < spentNanos);
+        return travelling > 0 || (spentNanos > 0 && now - endedNanos < spentNanos);
     }
 }

@@ -12,12 +12,12 @@ class FileTravelsTest {
     @Test
     void aCallStaysForAsLongAgainAsItsFilesHaveTravelled() {
         assertFalse(travels.keepCallInPlace(-5));
-        travels.begin("a", 100);
-        travels.begin("a", 110);
+        travels.begin(100);
+        travels.begin(110);
         var _ = travels.end(120);
         assertTrue(travels.keepCallInPlace(1_000));
         assertEquals(30, travels.end(130));
-        travels.begin("a", 140);
+        travels.begin(140);
         assertEquals(40, travels.end(150));
 
         assertTrue(travels.keepCallInPlace(189));
@@ -25,12 +25,13 @@ class FileTravelsTest {
     }
 
     @Test
-    void aCallMovesOnlyOnceWithItsFiles() {
-        travels.begin("a", 0);
+    void theTimesOfAllItsNodesAddUp() {
+        travels.begin(0);
         var _ = travels.end(1);
-        travels.begin("b", 10);
+        travels.begin(10);
         var _ = travels.end(11);
 
-        assertTrue(travels.keepCallInPlace(1_000));
+        assertTrue(travels.keepCallInPlace(12));
+        assertFalse(travels.keepCallInPlace(13));
     }
 }

@@ -88,7 +88,7 @@ final class CallInputs implements FileCarrier.Inputs {
     @Override
     public Optional<String> changedFile() {
         return opened.entrySet().stream()
-                .filter(each -> each.getValue().tree.wasOverwritten(each.getValue().top))
+                .filter(each -> each.getValue().tree.wasOverwritten())
                 .map(each -> each.getKey().name())
                 .findFirst();
     }

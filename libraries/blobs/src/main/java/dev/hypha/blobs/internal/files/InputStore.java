@@ -193,7 +193,7 @@ final class InputStore {
         }
         copy.folder = folder;
         try {
-            copy.tree = new StoredTree(folder.resolve(copy.id.file().name()));
+            copy.tree = new StoredTree(folder.resolve(copy.id.file().name()), disk.newPath());
         } catch (IOException e) {
             fail(List.copyOf(copy.holders), disk.trouble(copy.id.file(), e));
             return;
@@ -269,6 +269,8 @@ final class InputStore {
         if (copy.tree == null) {
             missingBytes -= copy.id.file().bytes();
             copy.stopping.run();
+        } else {
+            copy.tree.deleteOwnLinks();
         }
         @Nullable Path folder = copy.folder;
         if (folder != null) {

@@ -2,6 +2,7 @@ package dev.hypha.blobs.internal.files;
 
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.FileTree;
+import dev.hypha.spi.internal.TemporaryFolder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// An argument that has arrived, and how calls get it. The first call gets the files themselves, which is all that most
 /// arguments need. Later ones get copies of small files, and hard links to large ones. So each may delete its own.
@@ -24,6 +26,10 @@ final class StoredTree {
 
     private final FileTree tree;
     private final List<Inode> inodes = new ArrayList<>();
+
+    /// Has a link to each shared file, by its number, because all calls may have moved or deleted their own.
+    private final Path ownLinks;
+
     private boolean isLent;
     private boolean isLinked;
     private boolean isDamaged;
@@ -34,7 +40,10 @@ final class StoredTree {
     private record Inode(FileTree.Entry file, Optional<Object> key, Optional<Object> statusTime) {}
 
     /// Makes the files read-only. They get a time in the past, so that a write within the same tick shows.
-    StoredTree(Path top) throws IOException {
+    ///
+    /// @param ownLinks a folder that it may create
+    StoredTree(Path top, Path ownLinks) throws IOException {
+        this.ownLinks = ownLinks;
         FileTime past = FileTime.from(Instant.now().minusSeconds(5));
         for (FileTree.Entry each : FileTree.of(top).entries()) {
             if (!each.isFolder()) {
@@ -89,7 +98,9 @@ final class StoredTree {
                 return Optional.of(tree.top().path());
             }
             links = tree.room() > COPIED_BYTES_MAX;
-            isLinked |= links;
+            if (links && !isLinked) {
+                makeOwnLinks();
+            }
         }
         Path top = place.create();
         try {
@@ -106,6 +117,24 @@ final class StoredTree {
         return Optional.of(top).filter(_ -> !isDamaged()); // the first call may have written meanwhile
     }
 
+    private void makeOwnLinks() throws IOException {
+        Files.createDirectory(ownLinks);
+        isLinked = true;
+        for (int i = 0; i < inodes.size(); i++) {
+            var _ = link(inodes.get(i).file.path(), ownLink(i));
+        }
+    }
+
+    private Path ownLink(int number) {
+        return ownLinks.resolve(Integer.toString(number));
+    }
+
+    synchronized void deleteOwnLinks() {
+        if (isLinked) {
+            TemporaryFolder.delete(ownLinks);
+        }
+    }
+
     private static boolean link(Path file, Path link) {
         try {
             Files.createLink(link, file);
@@ -115,17 +144,9 @@ final class StoredTree {
         }
     }
 
-    /// Whether a function has written to a file that a call shares with others.
-    ///
-    /// @param top what [#open] has returned for that call
-    boolean wasOverwritten(Path top) {
-        synchronized (this) {
-            if (!isLinked) {
-                return false;
-            }
-        }
-        return inodes.stream()
-                .anyMatch(each -> differs(each, top.resolve(each.file.name())) || differs(each, each.file.path()));
+    /// Whether a function has written to a file that calls share.
+    synchronized boolean wasOverwritten() {
+        return isLinked && IntStream.range(0, inodes.size()).anyMatch(i -> differs(inodes.get(i), ownLink(i)));
     }
 
     boolean isWholeAt(Path top) {
@@ -135,7 +156,6 @@ final class StoredTree {
         });
     }
 
-    /// To delete or to replace one name of a file leaves the others as they are.
     private static boolean differs(Inode inode, Path name) {
         try {
             BasicFileAttributes now = Files.readAttributes(name, BasicFileAttributes.class);
