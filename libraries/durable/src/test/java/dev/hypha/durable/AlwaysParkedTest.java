@@ -91,6 +91,13 @@ class AlwaysParkedTest {
     }
 
     @Nested
+    class CheckedReplays extends ReplayCheckTest {
+        CheckedReplays() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
     class DeletedSagas extends DeletedSagasTest {
         DeletedSagas() {
             waitingBytes = 0;

@@ -166,6 +166,14 @@ class OnPostgresTest {
     }
 
     @Nested
+    class CheckedReplays extends ReplayCheckTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
     class DeletedSagas extends DeletedSagasTest {
         @Override
         TestDatabase newDatabase() throws Exception {

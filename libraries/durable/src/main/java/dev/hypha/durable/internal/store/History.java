@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -61,7 +62,7 @@ public final class History {
             return new Operation("marker", name);
         }
 
-        /// Says that an operation has followed a checkpoint.
+        /// Says that an operation has followed a checkpoint. Its entry is aside, and may lack a position.
         public static Operation checkpoint(int hash) {
             return new Operation("checkpoint", Integer.toHexString(hash));
         }
@@ -72,6 +73,15 @@ public final class History {
 
         public boolean isMarker() {
             return kind.equals("marker");
+        }
+
+        public boolean isCheckpoint() {
+            return kind.equals("checkpoint");
+        }
+
+        /// Whether making it a second time would double an effect.
+        public boolean startsWork() {
+            return kind.equals("step") || kind.equals("request");
         }
 
         String stored() {
@@ -96,6 +106,18 @@ public final class History {
             return (position.isPresent() && other.position.isPresent())
                     ? position.getAsLong() < other.position.getAsLong()
                     : time.orElse(Long.MAX_VALUE) < other.time.orElse(Long.MIN_VALUE);
+        }
+    }
+
+    /// The value of a wait that a run has taken.
+    ///
+    /// @param topic empty for a signal
+    /// @param key that of the message
+    public record Received(String name, Optional<String> topic, String key) {
+        @Override
+        public String toString() {
+            return topic.map(it -> "the message '" + key + "' of '" + it + "', which it has taken as '" + name + "'")
+                    .orElse("the signal '" + name + "'");
         }
     }
 
@@ -126,6 +148,53 @@ public final class History {
                 });
         ordered.addAll(timed);
         return ordered;
+    }
+
+    /// The entries that follow one, the oldest first. There are none if that has no position.
+    public List<Entry> after(long seq, Operation operation) {
+        return database.read(sql -> sql.query("""
+                SELECT name, expires AS place, CAST(value AS bigint) AS began, state FROM $waits
+                WHERE seq = ? AND kind = 'history'
+                AND expires > (SELECT expires FROM $waits WHERE seq = ? AND kind = 'history' AND name = ?) ORDER BY expires
+                """, History::read, seq, seq, operation.stored()));
+    }
+
+    /// Whether a marker follows an entry. It reads no other entries.
+    public boolean hasMarkerAfter(long seq, Operation operation) {
+        return database.read(sql -> sql.exists("""
+                SELECT 1 FROM $waits WHERE seq = ? AND kind = 'history' AND name > 'marker ' AND name < 'marker!'
+                AND expires > (SELECT expires FROM $waits WHERE seq = ? AND kind = 'history' AND name = ?) LIMIT 1
+                """, seq, seq, operation.stored()));
+    }
+
+    /// The signals that a workflow has read and the messages that it has taken, by their waits.
+    public Map<Operation, Received> received(long seq) {
+        return database
+                .read(sql -> sql.query("""
+                SELECT * FROM (SELECT name, state,
+                    (SELECT value FROM $waits WHERE seq = w.seq AND kind = 'signal came' AND name = w.name) AS message
+                    FROM $waits w WHERE seq = ? AND kind = 'signal' AND value IS NOT NULL) found
+                WHERE message IS NOT NULL OR state <> 'open'
+                """, History::readReceived, seq))
+                .stream()
+                .collect(Collectors.toMap(each -> new Operation("signal", each.name), each -> each));
+    }
+
+    private static Received readReceived(ResultSet row) throws SQLException {
+        Optional<String> message = Sql.optional(row, "message");
+        return new Received(
+                row.getString("name"),
+                message.map(Inbox::topicOf),
+                message.map(Inbox::keyOf).orElse(""));
+    }
+
+    /// The JSON of the answer to the message that a wait has taken.
+    public Optional<String> replyOf(Waits.Key wait) {
+        long seq = wait.run().seq();
+        return database.read(sql -> sql.first("""
+                SELECT value FROM $waits WHERE seq = ? AND kind = 'reply' AND value IS NOT NULL
+                AND name = (SELECT value FROM $waits WHERE seq = ? AND kind = 'signal came' AND name = ?)
+                """, row -> row.getString(1), seq, seq, wait.name()));
     }
 
     private static Entry read(ResultSet row) throws SQLException {

@@ -13,6 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Where a run is in the history of its workflow. Operations match by name; the order tells whether the run is still
 /// *in the past*, which means that earlier runs have gone further. Used by the function's thread.
@@ -24,6 +27,7 @@ final class HistoryCursor {
 
     private final Parent parent;
     private final Run run;
+    private final ReplayCheck check;
 
     /// The stored entries that this run has not reached, in their order.
     private final SequencedMap<History.Operation, History.Entry> ahead = new LinkedHashMap<>();
@@ -34,14 +38,17 @@ final class HistoryCursor {
     /// Those that an earlier release has stored without a time.
     private final List<History.Operation> untimed = new ArrayList<>();
 
-    /// The marker that directly follows an entry, or the beginning.
-    private final Map<Optional<History.Entry>, History.Operation> nextMarkers = new HashMap<>();
+    private final Map<History.Operation, History.Entry> checkpoints = new HashMap<>();
+
+    /// All markers that have a place in the order, also those at the end.
+    private final Map<History.Operation, History.Entry> storedMarkers = new HashMap<>();
 
     private Optional<History.Entry> reached = Optional.empty();
     private Optional<History.Operation> reachedBeforeLoading = Optional.empty();
     private final Map<String, Boolean> markers = new HashMap<>();
     private Optional<Integer> checkpointAtLastOperation = Optional.empty();
     private int addedWaits;
+    private boolean isPrepared;
     private boolean isLoaded;
     private boolean isAtEnd;
     private boolean hasAdded;
@@ -55,9 +62,10 @@ final class HistoryCursor {
         PERHAPS
     }
 
-    HistoryCursor(Parent parent, Run run) {
+    HistoryCursor(Parent parent, Run run, ReplayCheck check) {
         this.parent = parent;
         this.run = run;
+        this.check = check;
     }
 
     /// A run from a checkpoint skips a history that may be long, so only a marker makes it read that.
@@ -65,27 +73,59 @@ final class HistoryCursor {
         return run.checkpoint().isPresent();
     }
 
+    /// Reads as much of the history as the run needs from its beginning.
+    void prepare() throws InterruptedException {
+        prepare(Optional.empty());
+    }
+
+    private void prepare(Optional<Transaction> joined) throws InterruptedException {
+        if (isPrepared) {
+            return;
+        }
+        long seq = run.runId().seq();
+        Optional<History.Operation> checkpoint = run.restoredCheckpoint();
+        if (checkpoint.isEmpty()) {
+            load(joined);
+        } else if (read(joined, history -> history.hasMarkerAfter(seq, checkpoint.get()))) {
+            // Code that lacks this marker never asks for it, and must not run the old branch.
+            List<History.Entry> following = read(joined, history -> history.after(seq, checkpoint.get()));
+            if (following.stream().anyMatch(each -> !each.isAside() && !each.operation().isMarker())) {
+                load(joined);
+            }
+            check.owe(following);
+        }
+        isPrepared = true;
+    }
+
+    private <T> T read(Optional<Transaction> joined, Function<History, T> query) throws InterruptedException {
+        return joined.isPresent()
+                ? query.apply(joined.get().store().history())
+                : parent.insisting(store -> Optional.of(query.apply(store.history())));
+    }
+
     private void load(Optional<Transaction> joined) throws InterruptedException {
         if (isLoaded) {
             return;
         }
-        long seq = run.runId().seq();
-        List<History.Entry> entries = joined.isPresent()
-                ? joined.get().store().history().of(seq)
-                : parent.insisting(store -> Optional.of(store.history().of(seq)));
+        List<History.Entry> entries =
+                read(joined, history -> history.of(run.runId().seq()));
+        if (!skipsHistory()) {
+            check.owe(entries);
+        }
         hasOwnEntries = entries.stream().anyMatch(each -> !each.isDerived() && !each.isAside());
-        Optional<History.Entry> previous = Optional.empty();
         for (History.Entry each : entries) {
+            if (each.operation().isCheckpoint()) {
+                checkpoints.put(each.operation(), each);
+            }
             if (each.isAside() || (each.time().isEmpty() && skipsHistory())) {
                 aside.add(each.operation());
                 continue;
             } else if (each.operation().isMarker()) {
-                nextMarkers.put(previous, each.operation());
+                storedMarkers.put(each.operation(), each);
             } else if (each.time().isEmpty()) {
                 untimed.add(each.operation());
             }
             ahead.put(each.operation(), each);
-            previous = Optional.of(each);
         }
         // Nothing is built on a marker at the end, so code without it may go on.
         while (!ahead.isEmpty() && ahead.sequencedKeySet().getLast().isMarker()) {
@@ -102,12 +142,13 @@ final class HistoryCursor {
     ///
     /// @param joined the application's transaction, beside which its pool may have no connection left
     Known pass(History.Operation operation, Optional<Transaction> joined) throws InterruptedException {
+        prepare(joined);
         noteCheckpoint(joined);
-        if (!isLoaded && skipsHistory()) {
+        check.made(operation);
+        if (!isLoaded) {
             reachedBeforeLoading = Optional.of(operation);
             return Known.PERHAPS;
         }
-        load(joined);
         return moveTo(operation);
     }
 
@@ -115,19 +156,12 @@ final class HistoryCursor {
         Optional<Integer> hash = run.checkpointHash();
         if (!hash.equals(checkpointAtLastOperation)) {
             checkpointAtLastOperation = hash;
-            setAside(List.of(History.Operation.checkpoint(hash.orElseThrow())), joined);
-        }
-    }
-
-    private void setAside(List<History.Operation> operations, Optional<Transaction> joined)
-            throws InterruptedException {
-        if (joined.isPresent()) {
-            joined.get().store().history().setAside(run.runId(), operations);
-        } else {
-            parent.change(store -> {
-                store.history().setAside(run.runId(), operations);
-                return true;
-            });
+            History.Operation checkpoint = History.Operation.checkpoint(hash.orElseThrow());
+            if (joined.isPresent()) { // the application's user may have no right to the counter of positions
+                joined.get().store().history().setAside(run.runId(), List.of(checkpoint));
+            } else {
+                parent.change(store -> store.history().add(run.runId(), checkpoint, true));
+            }
         }
     }
 
@@ -157,8 +191,17 @@ final class HistoryCursor {
 
     /// Moves to an operation that the caller is about to store or to read.
     Known reach(History.Operation operation) throws InterruptedException {
+        return reach(operation, Optional.empty());
+    }
+
+    /// @param topic that of the messages for which the operation waits
+    Known reach(History.Operation operation, Optional<String> topic) throws InterruptedException {
         Known known = pass(operation, Optional.empty());
+        topic.ifPresent(check::reads);
         if (known == Known.NEW) {
+            if (topic.isPresent()) {
+                parent.blockIf(store -> check.beforeNewMessage(store, topic.get()));
+            }
             if (!appends(operation)) {
                 parent.change(store -> store.history().add(run.runId(), operation, true));
             }
@@ -172,13 +215,10 @@ final class HistoryCursor {
     /// @return false if changed code has put it before stored ones
     boolean appends(History.Operation operation) throws InterruptedException {
         hasAdded = true;
-        if (isInPast()) {
-            Optional<History.Operation> marker =
-                    Optional.ofNullable(nextMarkers.get(reached)).filter(ahead::containsKey);
-            if (marker.isPresent()) {
-                throw parent.block("it has taken the new branch of " + marker.get() + ", where this code has "
-                        + operation + ". Deploy code that has the marker");
-            }
+        Optional<String> why = check.beforeNew(operation);
+        if (why.isPresent()) {
+            throw parent.block(why.get());
+        } else if (isInPast()) {
             History.Operation newest = ahead.sequencedKeySet().getLast();
             if (WARNED_KINDS.contains(operation.kind())) {
                 run.warnings().addedInPast(run.claim(), operation, newest);
@@ -189,7 +229,10 @@ final class HistoryCursor {
         }
         if (!untimed.isEmpty()) { // so that a later run can tell them from newer ones
             parent.journal().store();
-            setAside(untimed, Optional.empty());
+            parent.change(store -> {
+                store.history().setAside(run.runId(), untimed);
+                return true;
+            });
             untimed.clear();
         }
         isAtEnd = true;
@@ -225,14 +268,41 @@ final class HistoryCursor {
         String subject = "the marker '" + Names.text("the name of a marker", name) + "'"; // part of the format
         parent.requireRepeatable(subject);
         parent.begin(subject);
-        if (!markers.containsKey(name)) {
-            markers.put(name, decide(History.Operation.marker(name), subject));
+        prepare();
+        load(Optional.empty());
+        History.Operation marker = History.Operation.marker(name);
+        if (!markers.containsKey(name) && !isBeforePlaceOf(marker)) {
+            boolean isPatched = decide(marker, subject);
+            markers.put(name, isPatched);
+            if (isPatched) {
+                check.made(marker);
+            }
         }
         return markers.getOrDefault(name, false);
     }
 
+    /// Whether the run that stored a marker began at a checkpoint which this one has yet to pass. That run has not
+    /// asked here, and the history has the old branch. Without a checkpoint between them, the marker was only moved.
+    private boolean isBeforePlaceOf(History.Operation marker) {
+        Optional<History.Entry> stored = Optional.ofNullable(storedMarkers.get(marker));
+        Optional<History.Entry> restored =
+                run.restoredCheckpoint().map(checkpoints::get).filter(HistoryCursor::hasPosition);
+        if (stored.isEmpty() || checkpoints.isEmpty() || (skipsHistory() && restored.isEmpty())) {
+            return false;
+        }
+        Predicate<History.Entry> isBetween = entry -> entry.precedes(stored.get())
+                && Stream.concat(restored.stream(), reached.stream()).allMatch(each -> each.precedes(entry));
+        return ahead.values().stream()
+                        .takeWhile(each -> each.precedes(stored.get()))
+                        .anyMatch(each -> !each.operation().isMarker() && isBetween.test(each))
+                && checkpoints.values().stream().anyMatch(each -> !hasPosition(each) || isBetween.test(each));
+    }
+
+    private static boolean hasPosition(History.Entry entry) {
+        return entry.position().isPresent();
+    }
+
     private boolean decide(History.Operation marker, String question) throws InterruptedException {
-        load(Optional.empty());
         Journal journal = parent.journal();
         // A run from a checkpoint may ask long after the place of the entry.
         if ((skipsHistory() && ahead.remove(marker) != null) || moveTo(marker) != Known.NEW) {
@@ -249,6 +319,7 @@ final class HistoryCursor {
             return false;
         }
         journal.store();
+        noteCheckpoint(Optional.empty());
         parent.change(store -> store.history().add(run.runId(), marker, false));
         return true;
     }

@@ -37,6 +37,7 @@ public final class Parent {
     private final Steps steps;
     private final Journal journal;
     private final SwallowedStops swallowedStops;
+    private final ReplayCheck replayCheck;
     private final HistoryCursor history;
     private final Publisher published = new Publisher(this);
     private final Set<String> used = ConcurrentHashMap.newKeySet();
@@ -56,7 +57,8 @@ public final class Parent {
         this.steps = new Steps(this, run);
         this.journal = new Journal(this, run);
         this.swallowedStops = new SwallowedStops(run);
-        this.history = new HistoryCursor(this, run);
+        this.replayCheck = new ReplayCheck(run);
+        this.history = new HistoryCursor(this, run, replayCheck);
         holds(run.claim().call().arguments().size());
     }
 
@@ -86,6 +88,10 @@ public final class Parent {
 
     HistoryCursor history() {
         return history;
+    }
+
+    ReplayCheck replayCheck() {
+        return replayCheck;
     }
 
     public Publisher published() {
@@ -194,6 +200,14 @@ public final class Parent {
     /// Ends the run because its code does not fit what is stored. The call waits for other code.
     public Error block(String why) throws InterruptedException {
         return suspend(new Report.Blocked(run.runId(), new Failure.Incompatible(Errors.BLOCKED, why, true)));
+    }
+
+    /// Blocks the run if a check of the [ReplayCheck] gives a reason.
+    void blockIf(Function<DurableStore, Optional<String>> check) throws InterruptedException {
+        Optional<String> why = insisting(store -> Optional.of(check.apply(store)));
+        if (why.isPresent()) {
+            throw block(why.get());
+        }
     }
 
     Error suspend(Report report) throws InterruptedException {

@@ -63,7 +63,8 @@ public record ParentWaits(Parent parent, Run run) {
             throws InterruptedException {
         List<Event> events = topic.map(Event::message).stream().toList();
         parent.begin("signal", name);
-        Waits.Key key = reach(Waits.Kind.SIGNAL, name);
+        Waits.Key key = key(Waits.Kind.SIGNAL, name);
+        var _ = parent.history().reach(key.operation(), topic);
         String reason =
                 topic.map(it -> "awaits a message of '" + it + "' as '").orElse("awaits the signal '") + name + "'";
         Waits.Wait wait;

@@ -3,6 +3,8 @@ package dev.hypha.durable.internal.worker;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.Message;
 import dev.hypha.durable.internal.data.Answer;
+import dev.hypha.durable.internal.data.Json;
+import dev.hypha.durable.internal.data.ReplyComparison;
 import dev.hypha.durable.internal.data.Signals;
 import dev.hypha.durable.internal.store.History;
 import dev.hypha.durable.internal.store.Waits;
@@ -41,10 +43,40 @@ record ReceivedMessage<T>(Parent parent, Waits.Key takenBy, String key, T value)
         }
         parent.begin("reply", takenBy.name());
         parent.journal().storeBeforeChange();
-        if (parent.history().reach(History.Operation.reply(takenBy.name())) != HistoryCursor.Known.STORED) {
+        HistoryCursor.Known known = parent.history().reach(History.Operation.reply(takenBy.name()));
+        if (known != HistoryCursor.Known.NEW) {
+            Optional<String> stored =
+                    parent.insisting(store -> Optional.of(store.history().replyOf(takenBy)));
+            if (stored.isPresent()) {
+                compare(stored.get(), answer);
+            }
+        }
+        if (known != HistoryCursor.Known.STORED) {
             parent.change(store -> store.replies().add(takenBy, answer));
         }
         parent.done();
+    }
+
+    /// The reason names no value, which operators may not see.
+    private void compare(String storedJson, Answer given) throws InterruptedException {
+        Answer stored;
+        ReplyComparison comparison;
+        try {
+            stored = Json.read(storedJson, Answer.class);
+            comparison = ReplyComparison.of(stored, given);
+        } catch (IllegalArgumentException e) {
+            throw parent.block("the stored reply to the " + this + " is damaged. Restore it, or cancel the call");
+        }
+        if (comparison == ReplyComparison.REWORDED) {
+            parent.run().warnings().reworded(parent.run().claim(), key);
+        } else if (comparison == ReplyComparison.CONTRADICTING) {
+            String change = stored.refusal().isPresent()
+                    ? "refused the " + this + ", which this code accepts"
+                    : "replied to the " + this + ", which this code "
+                            + (given.refusal().isPresent() ? "refuses" : "gives another reply");
+            throw parent.block("in '" + takenBy.name() + "' it has " + change
+                    + ". Deploy code that gives the same answer there, and put the change under Durable.patched");
+        }
     }
 
     @Override

@@ -59,7 +59,7 @@ final class Recorder {
         Set<Long> notStarted = new HashSet<>();
         boolean requeued = false;
         while (fillBatch()) {
-            batch.replaceAll(each -> SagaGuard.check(store, each));
+            batch.replaceAll(each -> ReplayCheck.atEnd(store, SagaGuard.check(store, each)));
             List<Report> reports = batch.stream().map(Runs.Ended::report).toList();
             if (reports.stream()
                     .anyMatch(each -> each instanceof Report.Retried || each instanceof Report.HandedBack)) {

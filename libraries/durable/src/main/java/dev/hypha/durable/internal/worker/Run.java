@@ -15,6 +15,7 @@ import dev.hypha.durable.internal.data.StoredFailure;
 import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Claim;
+import dev.hypha.durable.internal.store.History;
 import dev.hypha.durable.internal.store.Report;
 import dev.hypha.durable.internal.store.Reports;
 import dev.hypha.durable.internal.store.RunId;
@@ -138,6 +139,11 @@ public final class Run implements StoredRun {
 
     Optional<Integer> checkpointHash() {
         return checkpointHash;
+    }
+
+    /// The checkpoint from which the run began, as the history names it.
+    Optional<History.Operation> restoredCheckpoint() {
+        return claim.checkpoint().map(it -> History.Operation.checkpoint(it.hashCode()));
     }
 
     // ---- starting

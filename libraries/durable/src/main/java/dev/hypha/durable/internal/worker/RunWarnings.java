@@ -93,6 +93,29 @@ final class RunWarnings {
         }
     }
 
+    /// @param entry such as `the step 'mail'`
+    void leftBehind(Claim claim, String entry) {
+        String function = claim.call().kind().function();
+        if (reported.add("left behind " + claim.call().kind().unit() + " by " + function)) {
+            LOG.warn(
+                    "HYP-DUR-034 the workflow '{}' of {} has come to its end without {}. If the code must still count that, keep it under !Durable.patched",
+                    claim.id(),
+                    function,
+                    entry);
+        }
+    }
+
+    void reworded(Claim claim, String key) {
+        String function = claim.call().kind().function();
+        if (reported.add("reworded " + claim.call().kind().unit() + " by " + function)) {
+            LOG.warn(
+                    "HYP-DUR-035 the workflow '{}' of {} answers the message '{}' in another form than before. The stored answer counts. If the code has also decided otherwise, put the change under Durable.patched",
+                    claim.id(),
+                    function,
+                    key);
+        }
+    }
+
     /// Warns of the messages that some ended calls have not read.
     static void checkUnread(DurableStore store, long[] ended) {
         if (ended.length > 0) {

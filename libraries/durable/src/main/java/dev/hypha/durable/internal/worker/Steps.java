@@ -123,6 +123,8 @@ public final class Steps {
         parent.requireRepeatable("continueAsNew");
         parent.begin("continueAsNew");
         parent.enterWait(reason);
+        parent.history().prepare();
+        parent.blockIf(parent.replayCheck()::beforeContinuing);
         parent.published().store();
         while (true) {
             long seen = run.notices();

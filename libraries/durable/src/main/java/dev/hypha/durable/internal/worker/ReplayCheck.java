@@ -1,0 +1,181 @@
+package dev.hypha.durable.internal.worker;
+
+import dev.hypha.Failure;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.History;
+import dev.hypha.durable.internal.store.Report;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Checks a run against its history. Used by the function's thread, and by the worker's when the function has returned.
+///
+/// Each entry is *owed* until the run repeats it. A run from a checkpoint owes only those that follow the checkpoint.
+/// Code may drop an operation, so an owed entry blocks the run only where going on would lose or double work:
+///
+/// | the run is about to | and owes | which would |
+/// |---|---|---|
+/// | do something new in the past | a marker that it has passed | run both branches |
+/// | take a message, end, or continue as new | a message of a topic that it reads | lose that message |
+/// | continue as new | a step, request, signal or message beyond the furthest entry that it has repeated | delete it, and do it again |
+///
+/// Other steps and messages that it owes at its end get a warning. The checks return why the run must be blocked.
+final class ReplayCheck {
+    private final Run run;
+    private final Map<History.Operation, History.Entry> owed = new LinkedHashMap<>();
+    private final Set<History.Operation> owedMarkers = new HashSet<>();
+    private final Set<History.Operation> madeBeforeLoading = new HashSet<>();
+    private final Set<String> topics = new HashSet<>();
+    private Optional<History.Entry> furthest = Optional.empty();
+    private @Nullable Map<History.Operation, History.Received> received;
+    private boolean isLoaded;
+    private boolean hasLeftOrder;
+
+    ReplayCheck(Run run) {
+        this.run = run;
+    }
+
+    /// Gives the check the entries that the run is to repeat, the oldest first.
+    void owe(List<History.Entry> entries) {
+        entries.stream().filter(each -> !each.isAside()).forEach(each -> owed.put(each.operation(), each));
+        owed.keySet().stream().filter(History.Operation::isMarker).forEach(owedMarkers::add);
+        isLoaded = true;
+        madeBeforeLoading.forEach(this::made);
+        madeBeforeLoading.clear();
+    }
+
+    /// Notes an operation of the run, stored or new.
+    void made(History.Operation operation) {
+        if (!isLoaded) {
+            madeBeforeLoading.add(operation);
+            return;
+        }
+        Optional<History.Entry> entry = Optional.ofNullable(owed.remove(operation));
+        owedMarkers.remove(operation);
+        hasLeftOrder |= entry.isEmpty();
+        if (entry.filter(this::isBeyond).isPresent()) {
+            furthest = entry;
+        }
+    }
+
+    private boolean isBeyond(History.Entry entry) {
+        return furthest.map(it -> it.precedes(entry)).orElse(true);
+    }
+
+    private Stream<History.Entry> owedBeyond() {
+        return owed.values().stream().filter(each -> !each.operation().isMarker() && isBeyond(each));
+    }
+
+    Optional<String> beforeNew(History.Operation operation) {
+        if (owedMarkers.isEmpty()) {
+            return Optional.empty();
+        }
+        return owedBeyond()
+                .findFirst()
+                .flatMap(next -> owed.values().stream()
+                        .filter(each -> each.operation().isMarker() && each.precedes(next))
+                        .findFirst()
+                        .map(marker -> "it has taken the new branch of " + marker.operation() + " and gone on to "
+                                + next.operation() + ", where this code has " + operation
+                                + ". Deploy code that has the marker"));
+    }
+
+    /// Notes that the run waits for the messages of a topic.
+    void reads(String topic) {
+        topics.add(topic);
+    }
+
+    Optional<String> beforeNewMessage(DurableStore store, String topic) {
+        return owed.isEmpty() || isOtherAttempt() ? Optional.empty() : lostMessage(store, Set.of(topic), "goes on");
+    }
+
+    Optional<String> beforeContinuing(DurableStore store) {
+        if (owesNothing(store)) {
+            return Optional.empty();
+        }
+        Optional<String> why = lostMessage(store, topics, "continues as new")
+                .or(() -> owedBeyond()
+                        .map(History.Entry::operation)
+                        .filter(each -> each.startsWork() || received(store).containsKey(each))
+                        .findFirst()
+                        .map(each -> "this code continues as new before " + each
+                                + ", which would be deleted with the history. Deploy code that gets there, and put the"
+                                + " change under Durable.patched"));
+        if (why.isEmpty()) {
+            warnOfOwed(store);
+        }
+        return why;
+    }
+
+    /// Returns what is to be recorded for a run. One that fails keeps its history, and so needs no check.
+    static Runs.Ended atEnd(DurableStore store, Runs.Ended ended) {
+        Run run = ended.run();
+        return run.parentIfUsed()
+                .filter(it -> ended.report() instanceof Report.Succeeded && it.hasNamedOperations())
+                .flatMap(it -> it.replayCheck().beforeSucceeding(store))
+                .map(why -> new Runs.Ended(
+                        run, new Report.Blocked(run.runId(), new Failure.Incompatible(Errors.BLOCKED, why, true))))
+                .orElse(ended);
+    }
+
+    private Optional<String> beforeSucceeding(DurableStore store) {
+        if (owesNothing(store)) {
+            return Optional.empty();
+        }
+        Optional<String> why = lostMessage(store, topics, "ends");
+        if (why.isEmpty()) {
+            warnOfOwed(store);
+        }
+        return why;
+    }
+
+    private boolean owesNothing(DurableStore store) {
+        if (!isLoaded) {
+            owe(run.restoredCheckpoint()
+                    .map(it -> store.history().after(run.runId().seq(), it))
+                    .orElse(List.of()));
+        }
+        return owed.isEmpty() || isOtherAttempt();
+    }
+
+    /// A later attempt may go its own way, such as with its number in the names. It does not owe what the others did.
+    private boolean isOtherAttempt() {
+        return run.attempt() > 1 && (hasLeftOrder || !owed.values().stream().allMatch(this::isBeyond));
+    }
+
+    private Optional<String> lostMessage(DurableStore store, Set<String> read, String verb) {
+        return received(store).values().stream()
+                .filter(each -> each.topic().filter(read::contains).isPresent())
+                .findFirst()
+                .map(each -> "this code " + verb + " without " + each
+                        + ". Deploy code that receives it there, and put the change under Durable.patched");
+    }
+
+    /// What the owed waits have got, in their order.
+    private Map<History.Operation, History.Received> received(DurableStore store) {
+        if (received == null) {
+            Map<History.Operation, History.Received> all =
+                    store.history().received(run.runId().seq());
+            Map<History.Operation, History.Received> ordered = new LinkedHashMap<>();
+            owed.keySet().stream().filter(all::containsKey).forEach(each -> ordered.put(each, all.get(each)));
+            received = ordered;
+        }
+        received.keySet().retainAll(owed.keySet());
+        return received;
+    }
+
+    private void warnOfOwed(DurableStore store) {
+        Stream.concat(
+                        received(store).values().stream()
+                                .filter(each -> each.topic().isPresent()),
+                        owed.keySet().stream().filter(History.Operation::startsWork))
+                .findFirst()
+                .ifPresent(first -> run.warnings().leftBehind(run.claim(), first.toString()));
+    }
+}

@@ -1,0 +1,296 @@
+package dev.hypha.durable;
+
+import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static java.time.Duration.ofDays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hypha.RetryPolicy;
+import dev.hypha.TaskContext;
+import dev.hypha.durable.Scripts.Position;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Code that would rewrite the past of a workflow is blocked, and harmless changes are not.
+@Timeout(180)
+class ReplayCheckTest extends WithWorkers {
+    private static int restored() {
+        return TaskContext.current().restored(Position.class).map(Position::done).orElse(0);
+    }
+
+    /// Adds up the messages of some turns, and publishes the sum.
+    private static int sum(String wait, int from, int turns, int floor) throws InterruptedException {
+        Durable own = Durable.current();
+        int sum = 0;
+        for (int i = from; i < turns; i++) {
+            Message<Integer> next =
+                    own.nextMessage(wait + i, "book", Integer.class, FOR_EVER).orElseThrow();
+            if (sum + next.value() < floor) {
+                next.refuse("the sum is " + sum);
+            } else {
+                sum += next.value();
+                own.publish("sum", sum);
+                next.reply(sum);
+            }
+        }
+        return sum;
+    }
+
+    private static String continueWith(Object state) throws InterruptedException {
+        return Durable.current().continueAsNew(repeatable("state " + state));
+    }
+
+    private int book(String key, int amount) throws InterruptedException {
+        return durable.ask("id", "book", key, amount, Integer.class, FOR_EVER).orElseThrow();
+    }
+
+    /// Deploys code, and lets the workflow run with it.
+    private void release(Callable<String> code) throws Exception {
+        runtime.close();
+        scripts.define("id", code);
+        database.sql("UPDATE $queue SET due = 0 WHERE waiting IS NOT NULL");
+        start();
+    }
+
+    private void assertBlocked(String... parts) {
+        awaitReason("id", "is blocked: HYP-DUR-021");
+        for (String each : parts) {
+            awaitReason("id", each);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"continues", "ends", "renames"})
+    void takenMessagesAreNotLeftBehind(String change) throws Exception {
+        start();
+        Callable<String> first = () -> continueWith(sum("turn ", 0, 4, 0));
+        submitParent("id", first);
+        for (String key : List.of("a", "b", "c")) {
+            book(key, 100);
+        }
+        awaitRest("id", "'turn 3'");
+
+        release(() -> switch (change) {
+            case "continues" -> continueWith(sum("turn ", 0, 2, 0));
+            case "ends" -> "" + sum("turn ", 0, 2, 0);
+            default -> "" + sum("turn ", 0, 2, 0) + sum("entry ", 2, 4, 0);
+        });
+        assertBlocked("the message 'c' of 'book', which it has taken as 'turn 2'", "Durable.patched");
+        assertEquals(Optional.of(300), durable.query("id", "sum", Integer.class));
+
+        release(() -> continueWith(sum("turn ", 0, Durable.current().patched("shorter") ? 2 : 4, 0)));
+        assertEquals(400, book("d", 100));
+        assertEquals("state 400 done", join("id"));
+    }
+
+    private static String bills(int months, int checkpointAt) throws InterruptedException {
+        int month = restored();
+        for (; month < months; month++) {
+            if (month == checkpointAt) {
+                TaskContext.current().checkpoint(new Position(month));
+            }
+            step("bill " + month);
+            Durable.current().sleep("month " + month, ofDays(month < 3 ? 0 : 30));
+        }
+        return continueWith(month);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void finishedStepsAreNotDeletedUnseen(int checkpointAt) throws Exception {
+        start();
+        submitParent("id", () -> bills(5, checkpointAt));
+        awaitRest("id", "'month 3'");
+
+        release(() -> bills(2, checkpointAt));
+        assertBlocked("continues as new before the step 'bill 2'");
+
+        release(() -> bills(4, checkpointAt));
+        advance(ofDays(30));
+        assertEquals("state 4 done", join("id"));
+        assertEquals(1, scripts.starts("bill 2"));
+    }
+
+    @Test
+    void aCheckpointStandsForAllBeforeIt() throws Exception {
+        start();
+        submitParent("id", () -> {
+            int sum = sum("turn ", 0, 1, 0);
+            TaskContext.current().checkpoint(new Position(sum));
+            return "" + sum("turn ", 1, 2, 0);
+        });
+        book("a", 100);
+        awaitRest("id", "'turn 1'");
+        try (Warnings log = new Warnings()) {
+            release(() -> continueWith(restored() + sum("turn ", 1, 2, 0)));
+            book("b", 1);
+            assertEquals("state 101 done", join("id"));
+            assertFalse(log.text().contains("HYP-DUR-034"), log::text);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aRemovedStepOrTopicOnlyGetsAWarning(boolean isStep, boolean continues) throws Exception {
+        start();
+        submitParent("id", () -> (isStep ? step("mail") : sum("turn ", 0, 1, 0)) + signal("go"));
+        durable.send("id", "book", "a", 1);
+        awaitRest("id", "'go'");
+        try (Warnings log = new Warnings()) {
+            release(() -> continues ? continueWith(signal("go")) : signal("go"));
+            durable.signal("id", "go", "on");
+            assertEquals(continues ? "state on done" : "on", join("id"));
+            assertHas(log.text(), "HYP-DUR-034", isStep ? "the step 'mail'" : "the message 'a'");
+        }
+    }
+
+    @Test
+    void aLaterAttemptMayUseOtherNames() throws Exception {
+        start();
+        scripts.define("id", () -> {
+            int attempt = TaskContext.current().attempt();
+            int code = durable.receive("code " + attempt, "code", Integer.class, FOR_EVER)
+                    .orElseThrow();
+            step("check " + attempt);
+            if (code != 42) {
+                throw new IllegalStateException("wrong code");
+            }
+            return continueWith(code);
+        });
+        durable.submit("id", repeatable("id").retrying(RetryPolicy.upTo(2)));
+        durable.send("id", "code", "a", 41);
+        durable.send("id", "code", "b", 42);
+        assertEquals("state 42 done", join("id"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-500, refused the message 'b', accepts",
+        "150, replied to the message 'a', refuses",
+    })
+    void anotherDecisionBlocks(int floor, String stored, String given) throws Exception {
+        start();
+        Callable<String> first = () -> "" + sum("turn ", 0, 3, 0);
+        submitParent("id", first);
+        book("a", 100);
+        assertRefused(Message.REFUSED, () -> book("b", -400));
+        awaitRest("id", "'turn 2'");
+
+        release(() -> "" + sum("turn ", 0, 3, floor));
+        assertBlocked(stored, "which this code " + given);
+        assertEquals(Optional.of(100), durable.query("id", "sum", Integer.class));
+
+        release(first);
+        assertEquals(101, book("c", 1));
+    }
+
+    private static String replying(Object reply) throws InterruptedException {
+        TaskContext.current().checkpoint(new Position(0));
+        Durable.current()
+                .nextMessage("order", "order", String.class, FOR_EVER)
+                .orElseThrow()
+                .reply(reply);
+        return signal("go");
+    }
+
+    @Test
+    void anotherValueBlocksAndOtherWordsDoNot() throws Exception {
+        record First(int price, String note) {}
+        record Second(int price, String note, boolean express) {}
+        start();
+        submitParent("id", () -> replying(new First(5, "thank you")));
+        durable.send("id", "order", "a", "tea");
+        awaitRest("id", "'go'");
+
+        release(() -> replying(new First(6, "thank you")));
+        assertBlocked("gives another reply");
+
+        try (Warnings log = new Warnings()) {
+            release(() -> replying(new Second(5, "many thanks", false)));
+            log.await("HYP-DUR-035");
+        }
+        assertEquals(
+                Optional.of(new First(5, "thank you")), durable.ask("id", "order", "a", "tea", First.class, FOR_EVER));
+        durable.signal("id", "go", "on");
+        assertEquals("on", join("id"));
+    }
+
+    private static String order(boolean hasCheckpoint, Callable<Boolean> isNewBank) throws Exception {
+        if (hasCheckpoint) {
+            TaskContext.current().checkpoint(new Position(0));
+        }
+        boolean newBank = isNewBank.call();
+        step("reserve");
+        return step(newBank ? "new bank" : "old bank") + signal("go");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRollbackIsBlockedWhereverItMeetsTheNewBranch(boolean hasCheckpoint) throws Exception {
+        start();
+        submitParent("id", () -> order(hasCheckpoint, () -> Durable.current().patched("bank")));
+        awaitRest("id", "'go'");
+
+        release(() -> order(hasCheckpoint, () -> false));
+        assertBlocked("the marker 'bank' and gone on to the step 'new bank', where this code has the step 'old bank'");
+
+        release(() -> order(hasCheckpoint, () -> true));
+        durable.signal("id", "go", "!");
+        assertEquals("new bank done!", join("id"));
+        assertEquals(0, scripts.starts("old bank"));
+    }
+
+    private static String plan(boolean hasFee) throws InterruptedException {
+        for (int month = restored(); ; month++) {
+            Durable.current().sleep("month " + month, ofDays(30));
+            step("bill " + month);
+            if (hasFee && Durable.current().patched("fee")) {
+                step("fee " + month);
+            }
+            TaskContext.current().checkpoint(new Position(month + 1));
+        }
+    }
+
+    /// The fifth release stores no positions of checkpoints.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMarkerIsFalseBeforeItsPlace(boolean hasPositions) throws Exception {
+        start();
+        failAlways("bill 3");
+        submitParent("id", () -> plan(false));
+        for (int month = 0; month < 4; month++) {
+            awaitRest("id", "'month " + month + "'");
+            if (month == 2) {
+                release(() -> plan(true));
+            }
+            advance(ofDays(30));
+        }
+        awaitState("id", CallState.FAILED);
+        if (!hasPositions) {
+            database.sql("UPDATE $waits SET expires = NULL, value = NULL WHERE name LIKE 'checkpoint %'");
+        }
+        scripts.define("bill 3", () -> "");
+        durable.operator().retry("id");
+        awaitRest("id", "'month 4'");
+        assertEquals(
+                List.of("fee 2", "fee 3"),
+                scripts.starts().stream().filter(each -> each.startsWith("fee")).toList());
+    }
+
+    @Test
+    void aMarkerThatHasMovedUpStaysTrue() throws Exception {
+        start();
+        submitParent("id", () -> step("reserve") + Durable.current().patched("bank") + step("charge") + signal("go"));
+        awaitRest("id", "'go'");
+        release(() -> Durable.current().patched("bank") + " " + step("reserve") + ", " + step("charge") + signal("go"));
+        durable.signal("id", "go", "!");
+        assertEquals("true reserve done, charge done!", join("id"));
+    }
+}
