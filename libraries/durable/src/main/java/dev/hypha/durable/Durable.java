@@ -142,7 +142,8 @@ public interface Durable extends Submitter {
     }
 
     /// Submits a step of the current call, or returns the one that an earlier run has submitted under this name.
-    /// Steps that are unfinished when their parent ends are cancelled.
+    /// Steps that are unfinished when their parent ends are cancelled. If the parent has seen a step of the same
+    /// function fail, this first waits until the compensations of that step have run.
     ///
     /// @param <R> the type of the result
     /// @param name 1 to 256 characters, used once in a run
@@ -221,7 +222,8 @@ public interface Durable extends Submitter {
     }
 
     /// Marks changed code, so that it does not apply to the past. The first answer for a name holds until the
-    /// workflow ends or continues as new. In a loop, put the number of the turn into the name.
+    /// workflow ends or continues as new. In a loop, put the number of the turn into the name. A run that begins
+    /// before the checkpoint after which the answer was true gets false until it is there.
     ///
     /// @param name that of the change, 1 to 256 characters
     /// @return false if the workflow has passed this place with code that lacked the marker
@@ -231,12 +233,15 @@ public interface Durable extends Submitter {
     }
 
     /// Begins the current workflow again with an empty history, once its steps have ended. It keeps its id, its
-    /// key, its published values and its unread messages and signals, and `join` gets the result of the last call.
-    /// Its steps, waits and compensations are deleted.
+    /// key, its options, its [refusal of cancels][#refuseCancel], its published values and its unread messages and
+    /// signals, and `join` gets the result of the last call. Its steps and waits are deleted.
+    ///
+    /// A cancel still runs its compensations until the next run begins a step, a wait or a request. So that run can
+    /// store them again first, under the same names, and leaves no gap.
     ///
     /// @param <R> the type of the result
-    /// @param next a call of the same function or of an overload, with the state as arguments. Without a retry
-    ///     policy it keeps the current one; its other options are its own
+    /// @param next a call of the same function or of an overload, with the state as arguments. An option that it
+    ///     sets replaces the current one
     /// @return never: an `Error` unwinds the function
     /// @throws InterruptedException if the current call is stopped; let it escape
     default <R> R continueAsNew(Call<R> next) throws InterruptedException {

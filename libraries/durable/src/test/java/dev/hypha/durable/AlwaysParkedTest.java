@@ -98,6 +98,20 @@ class AlwaysParkedTest {
     }
 
     @Nested
+    class Continued extends ContinuedTest {
+        Continued() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class SecondTry extends SecondTryTest {
+        SecondTry() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
     class DeletedSagas extends DeletedSagasTest {
         DeletedSagas() {
             waitingBytes = 0;

@@ -174,6 +174,22 @@ class OnPostgresTest {
     }
 
     @Nested
+    class Continued extends ContinuedTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class SecondTry extends SecondTryTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
     class DeletedSagas extends DeletedSagasTest {
         @Override
         TestDatabase newDatabase() throws Exception {

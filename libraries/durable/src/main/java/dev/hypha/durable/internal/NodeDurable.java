@@ -1,7 +1,6 @@
 package dev.hypha.durable.internal;
 
 import dev.hypha.Call;
-import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.Durable;
@@ -15,10 +14,10 @@ import dev.hypha.durable.Submitted;
 import dev.hypha.durable.Submitter;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.KeptOptions;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Signals;
-import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.store.Submissions;
 import dev.hypha.durable.internal.worker.Parent;
 import dev.hypha.durable.internal.worker.ParentWaits;
@@ -145,7 +144,7 @@ final class NodeDurable implements Durable {
         Parent parent = run("step").parent();
         Steps steps = parent.steps();
         NewCall added = below(parent.run(), steps.idOf(name), call, start, steps.lanes());
-        Submissions.Stored stored = steps.submit(name, call, added);
+        Submissions.Stored stored = steps.submit(name, call, added, watchFor(parent.run()));
         if (stored.earlier().isEmpty()) {
             service.wakeFor(added);
         }
@@ -199,14 +198,7 @@ final class NodeDurable implements Durable {
     public <R> R continueAsNew(Call<R> next) throws InterruptedException {
         Run run = run("continueAsNew");
         EncodedCall current = run.claim().call();
-        Call<R> retried = (next.retries().policy().equals(RetryPolicy.NEVER)
-                        && !run.call().retries().policy().equals(RetryPolicy.NEVER))
-                ? next.retrying(run.call().retries())
-                : next;
-        EncodedCall encoded = EncodedCall.of(
-                pinnedLike(run, retried),
-                StoredOptions.read(current.options()).ancestorLanes().orElse(List.of()),
-                service.host());
+        EncodedCall encoded = KeptOptions.encode(pinnedLike(run, next), current, service.host());
         // Rights go by the name, and those who wait have the type of the result.
         if (!encoded.hasNameOf(current)
                 || !NodeSubmitter.resultOf(next.function())
@@ -214,9 +206,11 @@ final class NodeDurable implements Durable {
             throw Errors.badValue("'" + run.claim().id() + "' cannot continue as " + next.function()
                     + "; give a call of " + current.kind().function() + " with the same type of result");
         }
-        throw run.parent()
-                .steps()
-                .continueAsNew(encoded, seq -> service.watches().open(seq, run::notice)::close);
+        throw run.parent().steps().continueAsNew(encoded, watchFor(run));
+    }
+
+    private Steps.Watch watchFor(Run run) {
+        return seq -> service.watches().open(seq, run::notice)::close;
     }
 
     @Override

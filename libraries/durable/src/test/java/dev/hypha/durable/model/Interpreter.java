@@ -180,10 +180,7 @@ final class Interpreter {
                         .findFirst()
                         .ifPresent(compensations::remove);
             case REFUSE_CANCEL -> frame.refusesCancel = true;
-            case CONTINUE_AS_NEW -> {
-                compensations.removeIf(each -> each.getKey().equals(frame));
-                frame.refusesCancel = false;
-            }
+            case CONTINUE_AS_NEW -> compensations.removeIf(each -> each.getKey().equals(frame));
             default -> {
                 return endsWait(frame, it);
             }

@@ -66,10 +66,14 @@ public record StoredOptions(
         return json.equals(EMPTY_JSON) ? EMPTY : Json.read(json, StoredOptions.class);
     }
 
+    Optional<Duration> within() {
+        return timeout.filter(_ -> !timeout.equals(timeLimit));
+    }
+
     <R> Call<R> applyTo(Call<R> bare) {
         Call<R> call = name.isPresent() ? bare.named(name.get()) : bare;
         call = timeLimit.isPresent() ? call.timeLimit(timeLimit.get()) : call;
-        call = timeout.isPresent() && !timeout.equals(timeLimit) ? call.within(timeout.get()) : call;
+        call = within().isPresent() ? call.within(within().get()) : call;
         return retries.isPresent() ? call.retrying(retries.get().rules()) : call;
     }
 

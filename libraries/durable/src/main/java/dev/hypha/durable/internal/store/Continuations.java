@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.stream.Stream;
 
 /// Lets a workflow begin again with other arguments and an empty history. It keeps its number, and with that its key,
-/// its inbox, and all who wait for it.
+/// its inbox, its refusal of cancels, and all who wait for it.
 public final class Continuations {
     private final Database database;
 
@@ -80,6 +80,7 @@ public final class Continuations {
                         seq,
                         compensations));
         MessageKeys.remember(sql, seq, seq);
+        CarriedCompensations.carry(sql, seq);
         Object noticedSignals = sql
                 .texts("SELECT DISTINCT value FROM $waits WHERE seq = ? AND kind = 'first' AND value IS NOT NULL", seq)
                 .stream()
@@ -88,6 +89,7 @@ public final class Continuations {
         sql.update("""
                 DELETE FROM $waits WHERE seq = ?
                 AND kind NOT IN ('continued', 'keys', 'reply', 'published', 'watcher', 'submitter', 'signal came')
+                AND kind NOT IN ('final', 'carried', 'carried place')
                 AND NOT (kind = 'message' AND state = 'open')
                 AND NOT (kind = 'signal' AND state = 'open' AND value IS NOT NULL AND NOT (name {in}))
                 """, seq, noticedSignals);
@@ -95,6 +97,11 @@ public final class Continuations {
                 DELETE FROM $waits WHERE seq = ? AND kind = 'signal came'
                 AND name NOT IN (SELECT name FROM $waits WHERE seq = ? AND kind = 'signal')
                 """, seq, seq);
+        // Without an entry, a refusal counts as one that an earlier release has stored somewhere ahead.
+        sql.update(
+                "INSERT INTO $waits (seq, kind, name, state) SELECT seq, 'history', ?, 'aside' FROM $waits WHERE seq = ? AND kind = 'final'",
+                History.Operation.REFUSE_CANCEL.stored(),
+                seq);
         Replies.trim(sql, seq);
     }
 

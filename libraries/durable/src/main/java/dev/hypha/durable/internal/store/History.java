@@ -247,8 +247,10 @@ public final class History {
                 operation.stored()));
     }
 
-    /// Puts a cancel behind the newest entry. It shares that position, because any client may cancel.
+    /// Puts a cancel behind the newest entry. It shares that position, because any client may cancel. Before the
+    /// first step or wait after `continueAsNew`, that entry is a compensation of the history before.
     static void appendCancel(Sql sql, long seq) throws SQLException {
+        CarriedCompensations.restore(sql, seq);
         sql.update("""
                 INSERT INTO $waits (seq, kind, name, expires, value, state)
                 SELECT seq, 'history', ?, max(expires), CAST({now} AS text), 'aside' FROM $waits

@@ -5,7 +5,10 @@ import dev.hypha.durable.internal.data.Errors;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /// What remains of a workflow's life after its outcome:
@@ -23,6 +26,12 @@ public final class Undoing {
             "CAST(seq AS text) NOT IN (SELECT CASE WHEN kind = 'undoing' THEN value ELSE name END FROM $waits WHERE seq = 0)";
 
     private final Database database;
+
+    /// How far a failed step is undone, while that is unfinished.
+    ///
+    /// @param awaited the call that must end next
+    /// @param isStuck whether that is a dead letter
+    public record Progress(long awaited, boolean isStuck) {}
 
     Undoing(Database database) {
         this.database = database;
@@ -132,6 +141,35 @@ public final class Undoing {
                         lastCall(rows).stream(),
                         rows.stream().filter(CompensationRow::isDue).mapToLong(CompensationRow::owner))
                 .findFirst();
+    }
+
+    /// The steps whose failures a workflow has acted on, with the names of their functions.
+    public Map<Long, String> failedSteps(long parent) {
+        return database
+                .read(sql -> sql.query("""
+                        SELECT seq, function_name FROM $calls
+                        WHERE seq {among} SELECT CAST(name AS bigint) FROM $waits WHERE seq = ? AND kind = 'failure' {end}
+                        """, row -> Map.entry(row.getLong(1), row.getString(2)), parent))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// Returns empty if a step that has ended has nothing left to undo.
+    public Optional<Progress> progressOf(long step) {
+        return database.read(sql -> {
+            List<CompensationRow> rows = CompensationRow.below(sql, step);
+            long[] calls = rows.stream()
+                    .flatMapToLong(each -> each.call().stream())
+                    .sorted()
+                    .toArray();
+            if (calls.length == 0) {
+                return rows.isEmpty() || !sql.exists("SELECT 1 FROM $outcomes WHERE seq = ?", step)
+                        ? Optional.empty()
+                        : Optional.of(new Progress(liveStep(sql, step).orElse(step), false));
+            }
+            long[] dead = sql.longs("SELECT seq FROM $queue WHERE seq {in} AND state = 'dead'", calls);
+            return Optional.of(dead.length > 0 ? new Progress(dead[0], true) : new Progress(calls[0], false));
+        });
     }
 
     /// Whether a running call is a workflow whose failure could start compensations, on any level.

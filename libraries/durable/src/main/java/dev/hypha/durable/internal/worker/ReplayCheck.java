@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// |---|---|---|
 /// | do something new in the past | a marker that it has passed | run both branches |
 /// | take a message, end, or continue as new | a message of a topic that it reads | lose that message |
-/// | continue as new | a step, request, signal or message beyond the furthest entry that it has repeated | delete it, and do it again |
+/// | continue as new | a step, request or value after all that it has repeated | delete it, and do it again |
 ///
 /// Other steps and messages that it owes at its end get a warning. The checks return why the run must be blocked.
 final class ReplayCheck {

@@ -116,6 +116,14 @@ final class RunWarnings {
         }
     }
 
+    void overtakesUndoing(Claim claim, String step) {
+        LOG.warn(
+                "HYP-DUR-036 the workflow '{}' of {} begins the step '{}', although a compensation of a failed step of the same function is a dead letter. A retry of that may undo the new step; see 'hypha durable timeline' first",
+                claim.id(),
+                claim.call().kind().function(),
+                step);
+    }
+
     /// Warns of the messages that some ended calls have not read.
     static void checkUnread(DurableStore store, long[] ended) {
         if (ended.length > 0) {

@@ -18,6 +18,7 @@ import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.History;
 import dev.hypha.durable.internal.store.Report;
 import dev.hypha.durable.internal.store.Submissions;
+import dev.hypha.durable.internal.store.Undoing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +45,22 @@ public final class Steps {
     private final AtomicBoolean refusesCancel = new AtomicBoolean();
     private final SeenFailures failed = new SeenFailures();
 
+    /// The functions of the failed steps that may not be undone yet, by the numbers of those steps.
+    private final Map<Long, String> undoing = new ConcurrentHashMap<>();
+
+    /// A run from a checkpoint does not see the failures before it.
+    private final AtomicBoolean lacksFailures;
+
+    /// Lets the end of a call give this run a notice.
+    public interface Watch {
+        /// Returns what ends the watch.
+        Runnable open(long seq);
+    }
+
     Steps(Parent parent, Run run) {
         this.parent = parent;
         this.run = run;
+        this.lacksFailures = new AtomicBoolean(run.restoredCheckpoint().isPresent());
     }
 
     /// The lanes that this call and its ancestors hold.
@@ -63,7 +77,7 @@ public final class Steps {
     }
 
     /// Stores a step, or finds the one of an earlier run.
-    public Submissions.Stored submit(String name, Call<?> call, NewCall step) throws InterruptedException {
+    public Submissions.Stored submit(String name, Call<?> call, NewCall step, Watch watch) throws InterruptedException {
         run.warnings().checkNeeds(run.call(), call);
         if (step.lane().filter(lanes()::contains).isPresent()) {
             String lane = step.lane().get();
@@ -76,8 +90,11 @@ public final class Steps {
         }
         parent.begin("step", name);
         parent.journal().storeBeforeChange();
-        boolean isNew = parent.history().reach(History.Operation.step(name)) == HistoryCursor.Known.NEW;
-        Submissions.Stored stored = parent.insisting(store -> isNew
+        HistoryCursor.Known known = parent.history().reach(History.Operation.step(name));
+        if (known != HistoryCursor.Known.STORED) {
+            awaitUndoing(name, step, watch);
+        }
+        Submissions.Stored stored = parent.insisting(store -> known == HistoryCursor.Known.NEW
                 ? store.submissions().newStep(run.runId(), step)
                 : store.submissions().step(run.runId(), step));
         if (stored.earlier().isEmpty()) {
@@ -89,6 +106,39 @@ public final class Steps {
         numbers.put(name, stored.seq());
         newest.accumulateAndGet(stored.seq(), Math::max);
         return stored;
+    }
+
+    /// Keeps a second try from being undone by the compensations of the first. Steps of other functions do not wait:
+    /// they may be what those compensations wait for, or tell somebody of the failure.
+    private void awaitUndoing(String name, NewCall step, Watch watch) throws InterruptedException {
+        if (lacksFailures.getAndSet(false)) {
+            undoing.putAll(parent.insisting(
+                    store -> Optional.of(store.undoing().failedSteps(run.runId().seq()))));
+        }
+        String function = step.call().kind().function();
+        if (!undoing.containsValue(function)
+                || parent.insisting(store -> Optional.of(store.submissions().find(step.id())))
+                        .isPresent()) {
+            return;
+        }
+        String reason = "awaits the compensations of a failed step, to begin '" + name + "'";
+        parent.enterWait(reason);
+        for (var each : undoing.entrySet()) {
+            if (each.getValue().equals(function)) {
+                awaitEach(reason, store -> awaitedFor(store, each.getKey(), name), watch);
+                undoing.remove(each.getKey());
+            }
+        }
+    }
+
+    /// A dead letter may stay for ever, and must not stop the steps of a batch.
+    private OptionalLong awaitedFor(DurableStore store, long failedStep, String next) {
+        Optional<Undoing.Progress> progress = store.undoing().progressOf(failedStep);
+        if (progress.filter(Undoing.Progress::isStuck).isPresent()) {
+            run.warnings().overtakesUndoing(run.claim(), next);
+            return OptionalLong.empty();
+        }
+        return progress.stream().mapToLong(Undoing.Progress::awaited).findFirst();
     }
 
     /// The number of a step of this run.
@@ -116,9 +166,7 @@ public final class Steps {
     }
 
     /// Waits until nothing below the workflow is unfinished, and ends the run.
-    ///
-    /// @param watch lets the end of a call give this run a notice, and returns what ends that
-    public Error continueAsNew(EncodedCall next, Function<Long, Runnable> watch) throws InterruptedException {
+    public Error continueAsNew(EncodedCall next, Watch watch) throws InterruptedException {
         String reason = "awaits the end of its steps and their compensations, to continue as new";
         parent.requireRepeatable("continueAsNew");
         parent.begin("continueAsNew");
@@ -126,18 +174,24 @@ public final class Steps {
         parent.history().prepare();
         parent.blockIf(parent.replayCheck()::beforeContinuing);
         parent.published().store();
+        awaitEach(reason, store -> store.undoing().unfinishedBelow(run.runId().seq()), watch);
+        return parent.suspend(new Report.Continued(run.runId(), next));
+    }
+
+    /// Waits until a query names no call any more.
+    private void awaitEach(String reason, Function<DurableStore, OptionalLong> query, Watch watch)
+            throws InterruptedException {
         while (true) {
             long seen = run.notices();
-            OptionalLong unfinished = parent.insisting(store ->
-                    Optional.of(store.undoing().unfinishedBelow(run.runId().seq())));
+            OptionalLong unfinished = parent.insisting(store -> Optional.of(query.apply(store)));
             if (unfinished.isEmpty()) {
-                return parent.suspend(new Report.Continued(run.runId(), next));
+                return;
             }
             parent.journal().store();
             List<Long> live =
                     parent.insisting(store -> Optional.of(store.queries().unfinished(List.of(unfinished.getAsLong()))));
             long until = live.isEmpty() ? parent.storeTime() + UNDOING_PAUSE_MILLIS : Millis.MAX;
-            List<Runnable> watches = live.stream().map(watch).toList();
+            List<Runnable> watches = live.stream().map(watch::open).toList();
             try {
                 parent.await(reason, Wake.of(until, List.of(), List.of(), live), seen);
             } finally {
@@ -188,6 +242,7 @@ public final class Steps {
     /// Notes that the function has got the failure of a step.
     public void sawFail(long step, Outcome.Failed<?> outcome) {
         failed.add(step, outcome);
+        undoing.put(step, outcome.call().function().name());
         parent.journal().sawFail(step, newest.get());
     }
 

@@ -1,0 +1,74 @@
+package dev.hypha.durable.internal.data;
+
+import dev.hypha.Call;
+import dev.hypha.Placement;
+import dev.hypha.RetryPolicy;
+import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.spi.NeedResources;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Gives the next call of a workflow those options of the current one that it does not set itself.
+///
+/// The store does not tell a need or a time limit that was given from one that the function declared then. So of the
+/// stored and today's declared value the more cautious one counts: a deployment can raise it, and none is lost.
+public final class KeptOptions {
+    private KeptOptions() {}
+
+    /// Encodes the next call.
+    ///
+    /// @throws dev.hypha.durable.DurableException if it cannot be stored
+    public static EncodedCall encode(Call<?> next, EncodedCall current, CallHost host) {
+        StoredOptions stored = StoredOptions.read(current.options());
+        EncodedCall encoded =
+                EncodedCall.of(withOptions(next, stored), stored.ancestorLanes().orElse(List.of()), host);
+        CallKind own = encoded.kind();
+        Placement.Rules rules = rulesOf(next, current.kind().readPlacement().rules());
+        CallKind kind = new CallKind(
+                own.functionId(),
+                own.function(),
+                next.hasPriority() ? own.priority() : current.kind().priority(),
+                rules.equals(Placement.Rules.NONE) ? "" : Json.write(rules),
+                own.unit());
+        return new EncodedCall(kind, encoded.options(), encoded.arguments());
+    }
+
+    private static Call<?> withOptions(Call<?> next, StoredOptions stored) {
+        Call<?> call = next;
+        if (next.retries().policy().equals(RetryPolicy.NEVER) && stored.retries().isPresent()) {
+            call = call.retrying(stored.retries().get().rules());
+        }
+        if (next.name().isEmpty() && stored.name().isPresent()) {
+            call = call.named(stored.name().get());
+        }
+        if (next.timeout().isEmpty() && stored.within().isPresent()) {
+            call = call.within(stored.within().get());
+        }
+        Optional<Duration> declared = next.function().declaredOptions().timeLimit();
+        Optional<Duration> longer = stored.timeLimit()
+                .filter(kept -> declared.map(it -> kept.compareTo(it) > 0).orElse(true));
+        return next.timeLimit().equals(declared) && longer.isPresent() ? call.timeLimit(longer.get()) : call;
+    }
+
+    /// The choice of nodes is one option, and each resource is another.
+    private static Placement.Rules rulesOf(Call<?> next, Placement.Rules current) {
+        Map<String, Long> declared =
+                next.function().callOptions().placement().rules().resources();
+        Placement.Rules given = next.placement().rules();
+        Map<String, Long> resources = new HashMap<>(given.resources());
+        current.resources().forEach((name, amount) -> {
+            if (Objects.equals(given.resources().get(name), declared.get(name))) {
+                resources.merge(name, amount, NeedResources.isLimit(name) ? Math::min : Math::max);
+            }
+        });
+        return withResources(withResources(given, Map.of()).equals(Placement.Rules.NONE) ? current : given, resources);
+    }
+
+    private static Placement.Rules withResources(Placement.Rules rules, Map<String, Long> resources) {
+        return new Placement.Rules(rules.required(), rules.preferred(), rules.tolerations(), rules.node(), resources);
+    }
+}

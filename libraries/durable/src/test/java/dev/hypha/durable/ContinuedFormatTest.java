@@ -1,0 +1,67 @@
+package dev.hypha.durable;
+
+import static dev.hypha.durable.ScriptsCalls.once;
+import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static java.time.Duration.ofHours;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.TaskContext;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Fixtures;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Carried compensations, a kept refusal and the position of a checkpoint are read as they were first stored.
+@Timeout(180)
+class ContinuedFormatTest extends WithWorkers {
+    private static final Instant BEGIN = Instant.parse("2060-01-01T00:00:00Z");
+
+    /// Writes the fixture into a folder.
+    public static void main(String[] arguments) throws Exception {
+        new ContinuedFormatTest().write(Path.of(arguments[0], "continued-1.sql"));
+        System.exit(0);
+    }
+
+    private void write(Path file) throws Exception {
+        database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
+        waitingBytes = 0;
+        setClock(BEGIN);
+        start();
+        submitParent("rental", () -> {
+            durable.compensate("machine", once("free the machine"));
+            durable.compensate("disk", once("free the disk"));
+            return durable.continueAsNew(repeatable("next").on(ContinuedTest.NOWHERE));
+        });
+        scripts.define("track", () -> {
+            TaskContext.current().checkpoint(new Scripts.Position(1));
+            return step("scan") + signal("go");
+        });
+        submitParent("delivery", () -> {
+            durable.refuseCancel();
+            return durable.continueAsNew(repeatable("track"));
+        });
+        awaitRest("delivery", "'go'");
+        Await.until(() -> database.count("$waits WHERE kind = 'continued'") == 2);
+        killAndDump(file);
+    }
+
+    @Test
+    void eachRowKeepsItsMeaning() throws Exception {
+        restore(Path.of("src/test/resources/schema-1/continued-1.sql"));
+        setClock(BEGIN.plus(ofHours(1)));
+        start();
+        assertTrue(durable.cancel("rental"));
+        awaitStarts("free the machine", 1);
+        assertEquals(List.of("free the disk", "free the machine"), scripts.starts());
+
+        assertFalse(durable.cancel("delivery"));
+        scripts.define("track", () -> durable.continueAsNew(repeatable("next")));
+        durable.signal("delivery", "go", "");
+        awaitReason("delivery", "continues as new before the step 'scan'");
+    }
+}

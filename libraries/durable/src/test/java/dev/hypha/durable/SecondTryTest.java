@@ -1,0 +1,77 @@
+package dev.hypha.durable;
+
+import static dev.hypha.durable.ScriptsCalls.once;
+import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.TaskContext;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A parent runs a failed saga again under a new name.
+@Timeout(180)
+class SecondTryTest extends WithWorkers {
+    private static final String WAIT = "awaits the compensations of a failed step, to begin 'second'";
+
+    private void submitTenant(boolean hasCheckpoint) {
+        scripts.define("first", () -> {
+            Durable.current().compensate("drop", once("drop"));
+            Durable.current().compensate("detach", once("detach"));
+            throw new IllegalStateException("no capacity");
+        });
+        submitParent("tenant", () -> {
+            Durable own = Durable.current();
+            if (TaskContext.current().restored(Scripts.Position.class).isEmpty()) {
+                var _ = own.step("first", repeatable("first")).outcome();
+                own.step("alert", ScriptsCalls.fill(1)).join();
+            }
+            if (hasCheckpoint) {
+                TaskContext.current().checkpoint(new Scripts.Position(1));
+            }
+            return own.step("second", repeatable("second")).join();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itWaitsUntilTheFirstIsUndoneButOtherStepsDoNot(boolean hasCheckpoint) throws Exception {
+        start();
+        durable.operator().pause("test.once");
+        submitTenant(hasCheckpoint);
+        awaitRest("tenant", WAIT);
+        runtime.close();
+        database.sql("UPDATE $queue SET due = 0 WHERE waiting IS NOT NULL");
+        int runs = scripts.starts("tenant");
+        start();
+        awaitStarts("tenant", runs + 1);
+        awaitRest("tenant", WAIT);
+        durable.operator().resume("test.once");
+
+        assertEquals("second done", join("tenant"));
+        assertEquals(
+                List.of("first", "detach", "drop", "second"),
+                scripts.starts().stream().filter(each -> !each.equals("tenant")).toList());
+    }
+
+    @Test
+    void aDeadLetterDoesNotStopIt() throws Exception {
+        start();
+        CountDownLatch gate = new CountDownLatch(1);
+        scripts.define("detach", () -> {
+            gate.await();
+            throw new IllegalStateException("busy");
+        });
+        try (Warnings log = new Warnings()) {
+            submitTenant(false);
+            awaitRest("tenant", WAIT);
+            gate.countDown();
+            assertEquals("second done", join("tenant"));
+            assertHas(log.text(), "HYP-DUR-036");
+        }
+    }
+}
