@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Carried compensations, a kept refusal and the position of a checkpoint are read as they were first stored.
+/// Carried compensations, a kept refusal, a checkpoint's position and an unasked marker are read as first stored.
 @Timeout(180)
 class ContinuedFormatTest extends WithWorkers {
     private static final Instant BEGIN = Instant.parse("2060-01-01T00:00:00Z");
@@ -47,6 +47,11 @@ class ContinuedFormatTest extends WithWorkers {
         });
         awaitRest("delivery", "'go'");
         Await.until(() -> database.count("$waits WHERE kind = 'continued'") == 2);
+        submitParent("order", () -> ReplayCheckTest.paying("bank"));
+        awaitRest("order", "'pay'");
+        scripts.define("order", () -> signal("pay") + step("old bank") + signal("go"));
+        durable.signal("order", "pay", "");
+        awaitRest("order", "'go'");
         killAndDump(file);
     }
 
@@ -63,5 +68,9 @@ class ContinuedFormatTest extends WithWorkers {
         scripts.define("track", () -> durable.continueAsNew(repeatable("next")));
         durable.signal("delivery", "go", "");
         awaitReason("delivery", "continues as new before the step 'scan'");
+
+        scripts.define("order", () -> ReplayCheckTest.paying("bank"));
+        durable.signal("order", "go", "");
+        awaitReason("order", "code without the marker 'bank'");
     }
 }

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 class ReplayCheckTest extends WithWorkers {
     private static int restored() {
-        return TaskContext.current().restored(Position.class).map(Position::done).orElse(0);
+        return TaskContext.current()
+                .restored(Position.class)
+                .map(Position::done)
+                .orElse(0);
     }
 
     /// Adds up the messages of some turns, and publishes the sum.
@@ -245,6 +248,29 @@ class ReplayCheckTest extends WithWorkers {
         durable.signal("id", "go", "!");
         assertEquals("new bank done!", join("id"));
         assertEquals(0, scripts.starts("old bank"));
+    }
+
+    @Test
+    void aMarkerThatWasRolledBackDoesNotRunItsBranchInThePast() throws Exception {
+        start();
+        submitParent("id", () -> paying("bank"));
+        awaitRest("id", "'pay'");
+        release(() -> signal("pay") + step("old bank") + signal("go"));
+        durable.signal("id", "pay", "");
+        awaitRest("id", "'go'");
+
+        release(() -> paying("bank"));
+        assertBlocked("code without the marker 'bank' has gone on to the step 'old bank'");
+
+        release(() -> paying("bank again"));
+        durable.signal("id", "go", "!");
+        assertEquals("old bank done!", join("id"));
+        assertEquals(0, scripts.starts("new bank"));
+    }
+
+    static String paying(String marker) throws InterruptedException {
+        boolean newBank = Durable.current().patched(marker);
+        return signal("pay") + step(newBank ? "new bank" : "old bank") + signal("go");
     }
 
     private static String plan(boolean hasFee) throws InterruptedException {

@@ -39,7 +39,8 @@ public final class KeptOptions {
 
     private static Call<?> withOptions(Call<?> next, StoredOptions stored) {
         Call<?> call = next;
-        if (next.retries().policy().equals(RetryPolicy.NEVER) && stored.retries().isPresent()) {
+        if (next.retries().policy().equals(RetryPolicy.NEVER)
+                && stored.retries().isPresent()) {
             call = call.retrying(stored.retries().get().rules());
         }
         if (next.name().isEmpty() && stored.name().isPresent()) {

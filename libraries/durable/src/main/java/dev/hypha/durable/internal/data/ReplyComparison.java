@@ -17,8 +17,8 @@ public enum ReplyComparison {
     /// It has another number, boolean, word or count of elements, or only one of the two is a refusal.
     CONTRADICTING;
 
-    private static final Pattern PROSE_TIME_OR_UUID = Pattern.compile(
-            "(?s).*\\s.*|\\d{4}-\\d\\d-\\d\\dT.*|\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern PROSE_TIME_OR_UUID =
+            Pattern.compile("(?s).*\\s.*|\\d{4}-\\d\\d-\\d\\dT.*|\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     public static ReplyComparison of(Answer stored, Answer given) {
         if (stored.equals(given)) {
@@ -54,7 +54,8 @@ public enum ReplyComparison {
     }
 
     private static ReplyComparison ofElements(JsonNode stored, JsonNode given) {
-        ReplyComparison inOrder = worst(IntStream.range(0, stored.size()).mapToObj(at -> of(stored.get(at), given.get(at))));
+        ReplyComparison inOrder =
+                worst(IntStream.range(0, stored.size()).mapToObj(at -> of(stored.get(at), given.get(at))));
         if (inOrder != CONTRADICTING) {
             return inOrder;
         }

@@ -5,8 +5,10 @@ import java.sql.SQLException;
 /// Keeps the open compensations of a workflow through `continueAsNew`, until its next run could store them again.
 ///
 /// A cancel that comes before that run has done anything else counts as one just before `continueAsNew`, and so
-/// restores them. Afterwards the rows mean nothing, which costs the run no write. They have kinds of their own, because
-/// earlier releases would never let them lapse.
+/// restores them. Afterwards the rows mean nothing, also if the run has not deleted them.
+///
+/// They have kinds of their own, because earlier releases would never let them lapse. A row `carried` has the call, and
+/// its order in `expires`. A row `carried place` has the position in the [History].
 final class CarriedCompensations {
     private CarriedCompensations() {}
 
@@ -22,6 +24,13 @@ final class CarriedCompensations {
                     (SELECT expires FROM $waits WHERE seq = w.seq AND kind = 'history' AND name = 'compensation ' || w.name)
                 FROM $waits w WHERE seq = ? AND kind = 'compensation' AND state = 'open'
                 """, seq, seq, seq);
+    }
+
+    static int drop(Sql sql, RunId run) throws SQLException {
+        return sql.update(
+                "DELETE FROM $waits WHERE seq = (SELECT seq FROM $queue WHERE {run}) AND kind IN ('carried', 'carried place')",
+                run.seq(),
+                run.token());
     }
 
     /// Makes them compensations of a locked call again, unless they have lapsed. One that the run has stored again

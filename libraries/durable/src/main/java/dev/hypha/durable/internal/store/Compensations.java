@@ -87,6 +87,11 @@ public final class Compensations {
         });
     }
 
+    /// Deletes those of the history before `continueAsNew`, if this is the current run.
+    public void dropCarried(RunId run) {
+        var _ = database.single(sql -> CarriedCompensations.drop(sql, run));
+    }
+
     /// Lets a call refuse to be cancelled from now on.
     ///
     /// @return false if it is cancelled already, or this is not its current run

@@ -29,6 +29,7 @@ public final class History {
                 (SELECT expires FROM $waits WHERE seq = w.seq AND kind = w.kind || ' began' AND name = w.name), 'derived'
                 FROM $waits w WHERE seq = ? AND kind IN ('sleep', 'signal', 'first', 'compensation', 'final')
                 AND (kind <> 'signal' OR expires IS NOT NULL OR state <> 'open')
+            UNION ALL SELECT 'carried ', NULL, NULL, 'aside' FROM $waits WHERE seq = ? AND kind = 'carried'
             """;
 
     private final Database database;
@@ -37,6 +38,9 @@ public final class History {
     public record Operation(String kind, String name) {
         public static final Operation CANCEL = new Operation("cancel", "");
         public static final Operation REFUSE_CANCEL = new Operation("final", "");
+
+        /// Is aside in a history that still has [CarriedCompensations].
+        public static final Operation CARRIED = new Operation("carried", "");
 
         public static Operation step(String name) {
             return new Operation("step", name);
@@ -62,6 +66,11 @@ public final class History {
             return new Operation("marker", name);
         }
 
+        /// Says that code without a marker has added to the history behind it. Its entry is aside.
+        public static Operation unasked(String marker) {
+            return new Operation("unasked", marker);
+        }
+
         /// Says that an operation has followed a checkpoint. Its entry is aside, and may lack a position.
         public static Operation checkpoint(int hash) {
             return new Operation("checkpoint", Integer.toHexString(hash));
@@ -73,6 +82,10 @@ public final class History {
 
         public boolean isMarker() {
             return kind.equals("marker");
+        }
+
+        public boolean isCompensation() {
+            return kind.equals("compensation");
         }
 
         public boolean isCheckpoint() {
@@ -129,7 +142,7 @@ public final class History {
     public List<Entry> of(long seq) {
         Map<Operation, Entry> all = new LinkedHashMap<>();
         database.read(sql -> sql.query(
-                        ENTRIES, History::read, seq, Names.stepPrefix(seq).length() + 1, seq, seq))
+                        ENTRIES, History::read, seq, Names.stepPrefix(seq).length() + 1, seq, seq, seq))
                 .forEach(each -> all.merge(each.operation, each, (one, other) -> one.isDerived ? other : one));
         Deque<Entry> timed = all.values().stream()
                 .filter(each -> each.position.isEmpty())
@@ -169,14 +182,12 @@ public final class History {
 
     /// The signals that a workflow has read and the messages that it has taken, by their waits.
     public Map<Operation, Received> received(long seq) {
-        return database
-                .read(sql -> sql.query("""
+        return database.read(sql -> sql.query("""
                 SELECT * FROM (SELECT name, state,
                     (SELECT value FROM $waits WHERE seq = w.seq AND kind = 'signal came' AND name = w.name) AS message
                     FROM $waits w WHERE seq = ? AND kind = 'signal' AND value IS NOT NULL) found
                 WHERE message IS NOT NULL OR state <> 'open'
-                """, History::readReceived, seq))
-                .stream()
+                """, History::readReceived, seq)).stream()
                 .collect(Collectors.toMap(each -> new Operation("signal", each.name), each -> each));
     }
 

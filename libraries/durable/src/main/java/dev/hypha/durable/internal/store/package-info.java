@@ -27,7 +27,7 @@
 /// | `answer`, `failure`, `submitter` | a question; the number of a step; that of a parent | `Answers` |
 /// | `watcher`, `blocked` | the number of a parent; that of a lease | `Parking` |
 /// | `compensation`, `final` | its name; none | `Compensations` |
-/// | `carried`, `carried place` | that of a compensation; `expires` is its order, or its position | `CarriedCompensations` |
+/// | `carried`, `carried place` | that of a compensation | `CarriedCompensations` |
 /// | `undoing`, `stopping` | the number of a workflow | `Undoing` |
 /// | `history` | the kind and name of an operation; `expires` is its position, and `value` its time | `History` |
 /// | `closed`, `unread` | none | `Inbox`, `UnreadMessages` |

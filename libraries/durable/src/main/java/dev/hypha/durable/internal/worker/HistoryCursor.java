@@ -53,6 +53,7 @@ final class HistoryCursor {
     private boolean isAtEnd;
     private boolean hasAdded;
     private boolean hasOwnEntries;
+    private boolean hasNotedUnasked;
 
     /// What the history knows of an operation.
     enum Known {
@@ -88,11 +89,8 @@ final class HistoryCursor {
             load(joined);
         } else if (read(joined, history -> history.hasMarkerAfter(seq, checkpoint.get()))) {
             // Code that lacks this marker never asks for it, and must not run the old branch.
-            List<History.Entry> following = read(joined, history -> history.after(seq, checkpoint.get()));
-            if (following.stream().anyMatch(each -> !each.isAside() && !each.operation().isMarker())) {
-                load(joined);
-            }
-            check.owe(following);
+            load(joined);
+            check.owe(read(joined, history -> history.after(seq, checkpoint.get())));
         }
         isPrepared = true;
     }
@@ -165,6 +163,15 @@ final class HistoryCursor {
         }
     }
 
+    private void setAside(List<History.Operation> operations) throws InterruptedException {
+        if (!operations.isEmpty()) {
+            parent.change(store -> {
+                store.history().setAside(run.runId(), operations);
+                return true;
+            });
+        }
+    }
+
     /// Whether this run has done nothing since a checkpoint from which an earlier one went on. Earlier releases do not
     /// note that, and may have.
     private boolean isAtPassedCheckpoint() {
@@ -196,8 +203,8 @@ final class HistoryCursor {
 
     /// @param topic that of the messages for which the operation waits
     Known reach(History.Operation operation, Optional<String> topic) throws InterruptedException {
+        topic.ifPresent(it -> check.reads(operation, it));
         Known known = pass(operation, Optional.empty());
-        topic.ifPresent(check::reads);
         if (known == Known.NEW) {
             if (topic.isPresent()) {
                 parent.blockIf(store -> check.beforeNewMessage(store, topic.get()));
@@ -229,11 +236,21 @@ final class HistoryCursor {
         }
         if (!untimed.isEmpty()) { // so that a later run can tell them from newer ones
             parent.journal().store();
+            setAside(untimed);
+            untimed.clear();
+        }
+        if (!hasNotedUnasked) {
+            setAside(check.owedMarkers().stream()
+                    .map(each -> History.Operation.unasked(each.name()))
+                    .filter(each -> !aside.contains(each))
+                    .toList());
+            hasNotedUnasked = true;
+        }
+        if (!operation.isCompensation() && aside.remove(History.Operation.CARRIED)) {
             parent.change(store -> {
-                store.history().setAside(run.runId(), untimed);
+                store.compensations().dropCarried(run.runId());
                 return true;
             });
-            untimed.clear();
         }
         isAtEnd = true;
         hasOwnEntries = true;
@@ -274,7 +291,9 @@ final class HistoryCursor {
         if (!markers.containsKey(name) && !isBeforePlaceOf(marker)) {
             boolean isPatched = decide(marker, subject);
             markers.put(name, isPatched);
-            if (isPatched) {
+            if (aside.contains(History.Operation.unasked(name))) {
+                check.doubts(marker);
+            } else if (isPatched) {
                 check.made(marker);
             }
         }
@@ -282,7 +301,7 @@ final class HistoryCursor {
     }
 
     /// Whether the run that stored a marker began at a checkpoint which this one has yet to pass. That run has not
-    /// asked here, and the history has the old branch. Without a checkpoint between them, the marker was only moved.
+    /// asked here, and the history has the old branch. With no checkpoint between, the marker has only moved.
     private boolean isBeforePlaceOf(History.Operation marker) {
         Optional<History.Entry> stored = Optional.ofNullable(storedMarkers.get(marker));
         Optional<History.Entry> restored =

@@ -5,10 +5,13 @@ import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.History;
 import dev.hypha.durable.internal.store.Report;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,12 +33,20 @@ final class ReplayCheck {
     private final Run run;
     private final Map<History.Operation, History.Entry> owed = new LinkedHashMap<>();
     private final Set<History.Operation> owedMarkers = new HashSet<>();
-    private final Set<History.Operation> madeBeforeLoading = new HashSet<>();
+    private final Set<History.Operation> doubtedMarkers = new HashSet<>();
+    private final Set<History.Operation> madeBeforeLoading = new LinkedHashSet<>();
+
+    /// The topics that the run reads, and those of them for which it has a wait that it does not owe.
     private final Set<String> topics = new HashSet<>();
+
+    private final Set<String> topicsOfOwnWaits = new HashSet<>();
+    private final Map<History.Operation, String> unmatchedWaits = new HashMap<>();
     private Optional<History.Entry> furthest = Optional.empty();
     private @Nullable Map<History.Operation, History.Received> received;
     private boolean isLoaded;
-    private boolean hasLeftOrder;
+
+    /// Whether the run has made an operation that it does not owe since it was at the furthest entry.
+    private boolean hasTurnedOff;
 
     ReplayCheck(Run run) {
         this.run = run;
@@ -58,9 +69,13 @@ final class ReplayCheck {
         }
         Optional<History.Entry> entry = Optional.ofNullable(owed.remove(operation));
         owedMarkers.remove(operation);
-        hasLeftOrder |= entry.isEmpty();
-        if (entry.filter(this::isBeyond).isPresent()) {
+        Optional<String> topic = Optional.ofNullable(unmatchedWaits.remove(operation));
+        if (entry.isEmpty()) {
+            hasTurnedOff = true;
+            topic.ifPresent(topicsOfOwnWaits::add);
+        } else if (isBeyond(entry.get())) {
             furthest = entry;
+            hasTurnedOff = false;
         }
     }
 
@@ -72,6 +87,17 @@ final class ReplayCheck {
         return owed.values().stream().filter(each -> !each.operation().isMarker() && isBeyond(each));
     }
 
+    /// The markers that the run has not asked for.
+    Set<History.Operation> owedMarkers() {
+        return Set.copyOf(owedMarkers);
+    }
+
+    /// Notes that the run has asked for a marker behind which code without it has gone on. That may have been the old
+    /// branch or the new one, so the marker stays owed.
+    void doubts(History.Operation marker) {
+        doubtedMarkers.add(marker);
+    }
+
     Optional<String> beforeNew(History.Operation operation) {
         if (owedMarkers.isEmpty()) {
             return Optional.empty();
@@ -81,18 +107,26 @@ final class ReplayCheck {
                 .flatMap(next -> owed.values().stream()
                         .filter(each -> each.operation().isMarker() && each.precedes(next))
                         .findFirst()
-                        .map(marker -> "it has taken the new branch of " + marker.operation() + " and gone on to "
-                                + next.operation() + ", where this code has " + operation
-                                + ". Deploy code that has the marker"));
+                        .map(marker -> otherBranch(marker.operation(), next.operation(), operation)));
     }
 
-    /// Notes that the run waits for the messages of a topic.
-    void reads(String topic) {
+    private String otherBranch(History.Operation marker, History.Operation stored, History.Operation given) {
+        String difference = stored + ", where this code has " + given;
+        return doubtedMarkers.contains(marker)
+                ? "code without " + marker + " has gone on to " + difference
+                        + ". Deploy that code, or give the marker a new name"
+                : "it has taken the new branch of " + marker + " and gone on to " + difference
+                        + ". Deploy code that has the marker";
+    }
+
+    /// Precedes [#made] for a wait for the messages of a topic.
+    void reads(History.Operation wait, String topic) {
         topics.add(topic);
+        unmatchedWaits.put(wait, topic);
     }
 
     Optional<String> beforeNewMessage(DurableStore store, String topic) {
-        return owed.isEmpty() || isOtherAttempt() ? Optional.empty() : lostMessage(store, Set.of(topic), "goes on");
+        return owed.isEmpty() ? Optional.empty() : lostMessage(store, Set.of(topic), "goes on");
     }
 
     Optional<String> beforeContinuing(DurableStore store) {
@@ -104,6 +138,7 @@ final class ReplayCheck {
                         .map(History.Entry::operation)
                         .filter(each -> each.startsWork() || received(store).containsKey(each))
                         .findFirst()
+                        .filter(_ -> !(isLaterAttempt() && hasTurnedOff))
                         .map(each -> "this code continues as new before " + each
                                 + ", which would be deleted with the history. Deploy code that gets there, and put the"
                                 + " change under Durable.patched"));
@@ -141,20 +176,28 @@ final class ReplayCheck {
                     .map(it -> store.history().after(run.runId().seq(), it))
                     .orElse(List.of()));
         }
-        return owed.isEmpty() || isOtherAttempt();
+        return owed.isEmpty();
     }
 
-    /// A later attempt may go its own way, such as with its number in the names. It does not owe what the others did.
-    private boolean isOtherAttempt() {
-        return run.attempt() > 1 && (hasLeftOrder || !owed.values().stream().allMatch(this::isBeyond));
+    /// Such a run may have operations of its own in place of those of earlier attempts, as with its number in names.
+    private boolean isLaterAttempt() {
+        return run.attempt() > 1;
     }
 
     private Optional<String> lostMessage(DurableStore store, Set<String> read, String verb) {
-        return received(store).values().stream()
-                .filter(each -> each.topic().filter(read::contains).isPresent())
+        return received(store).entrySet().stream()
+                .filter(each -> each.getValue()
+                        .topic()
+                        .filter(topic -> read.contains(topic) && !isReplaced(each.getKey(), topic))
+                        .isPresent())
                 .findFirst()
-                .map(each -> "this code " + verb + " without " + each
+                .map(each -> "this code " + verb + " without " + each.getValue()
                         + ". Deploy code that receives it there, and put the change under Durable.patched");
+    }
+
+    private boolean isReplaced(History.Operation wait, String topic) {
+        return isLaterAttempt()
+                && (topicsOfOwnWaits.contains(topic) || !isBeyond(Objects.requireNonNull(owed.get(wait))));
     }
 
     /// What the owed waits have got, in their order.

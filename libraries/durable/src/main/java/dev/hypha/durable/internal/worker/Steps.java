@@ -123,7 +123,7 @@ public final class Steps {
         }
         String reason = "awaits the compensations of a failed step, to begin '" + name + "'";
         parent.enterWait(reason);
-        for (var each : undoing.entrySet()) {
+        for (var each : Map.copyOf(undoing).entrySet()) {
             if (each.getValue().equals(function)) {
                 awaitEach(reason, store -> awaitedFor(store, each.getKey(), name), watch);
                 undoing.remove(each.getKey());
