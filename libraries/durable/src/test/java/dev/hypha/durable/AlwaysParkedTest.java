@@ -112,6 +112,13 @@ class AlwaysParkedTest {
     }
 
     @Nested
+    class Idle extends IdleTimeTest {
+        Idle() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
     class DeletedSagas extends DeletedSagasTest {
         DeletedSagas() {
             waitingBytes = 0;

@@ -190,6 +190,14 @@ class OnPostgresTest {
     }
 
     @Nested
+    class Idle extends IdleTimeTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
     class DeletedSagas extends DeletedSagasTest {
         @Override
         TestDatabase newDatabase() throws Exception {

@@ -150,7 +150,7 @@ public final class Parking {
     }
 
     /// Those of some parents whose signal, message or call has come.
-    private static Set<Long> due(Sql sql, Map<Long, Wake> wakes) throws SQLException {
+    static Set<Long> due(Sql sql, Map<Long, Wake> wakes) throws SQLException {
         long[] calls = awaited(wakes);
         Set<Long> live = calls.length == 0 ? Set.of() : Set.copyOf(Queries.unfinished(sql, calls));
         long[] listening = wakes.entrySet().stream()
@@ -199,11 +199,20 @@ public final class Parking {
     /// Wakes those calls of a lost worker that had left the `awaitFirst` which it noted last. They may have taken its
     /// message since, so its conditions do not tell.
     static void wakeIfPassed(Sql sql, long[] seqs) throws SQLException {
-        long[] passed = sql.longs("""
+        var _ = wake(sql, passed(sql, seqs));
+    }
+
+    /// Those of some calls whose noted wait is an `awaitFirst` that has ended.
+    static long[] passed(Sql sql, long[] seqs) throws SQLException {
+        return sql.longs("""
                 SELECT seq FROM $queue q WHERE seq {in} AND (SELECT 1 FROM $waits WHERE seq = q.seq AND kind = 'first'
                     AND value IS NOT NULL AND {position}(q.waiting, ? || name || ?) = 1 LIMIT 1) = 1
                 """, seqs, "awaits in '", "'");
-        var _ = wake(sql, passed);
+    }
+
+    /// See [IdleTime#end].
+    public OptionalLong idleUntil() {
+        return database.read(IdleTime::end);
     }
 
     /// Takes some notices of parked calls.

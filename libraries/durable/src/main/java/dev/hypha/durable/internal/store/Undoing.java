@@ -145,12 +145,10 @@ public final class Undoing {
 
     /// The steps whose failures a workflow has acted on, with the names of their functions.
     public Map<Long, String> failedSteps(long parent) {
-        return database
-                .read(sql -> sql.query("""
+        return database.read(sql -> sql.query("""
                         SELECT seq, function_name FROM $calls
                         WHERE seq {among} SELECT CAST(name AS bigint) FROM $waits WHERE seq = ? AND kind = 'failure' {end}
-                        """, row -> Map.entry(row.getLong(1), row.getString(2)), parent))
-                .stream()
+                        """, row -> Map.entry(row.getLong(1), row.getString(2)), parent)).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
