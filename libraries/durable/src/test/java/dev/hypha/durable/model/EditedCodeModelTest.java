@@ -1,0 +1,91 @@
+package dev.hypha.durable.model;
+
+import static java.time.Duration.ofHours;
+
+import dev.hypha.durable.Durable;
+import dev.hypha.durable.DurableOptions;
+import dev.hypha.durable.TestDatabase;
+import dev.hypha.local.LocalRuntime;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Trial;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// After any drawn edit of its code, a workflow is blocked, or all that it has done and answered still counts once. It
+/// goes on when the last code that did fit is back.
+///
+/// Seeds draw loop bounds, conditions, markers, added and removed steps, rollbacks, checkpoints, and both kinds of
+/// retries. `-Dhypha.test.seed` is the first seed, and `-Dhypha.test.seeds` their number.
+@Tag("trial")
+class EditedCodeModelTest {
+    private static final int SEEDS = 25;
+    private static final int ROUNDS = 6;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    @Tag("large")
+    void editedCodeOnSqlite() throws Exception {
+        run(
+                5_000,
+                () -> TestDatabase.sqlite(
+                        Files.createTempDirectory(folder, "batch").resolve("calls.db")));
+    }
+
+    @Test
+    @Tag("process")
+    void editedCodeOnPostgres() throws Exception {
+        run(500, TestDatabase::postgres);
+    }
+
+    private static void run(int fullSize, Callable<TestDatabase> databases) throws Exception {
+        long end = Trial.SEED + Integer.getInteger("hypha.test.seeds", Trial.size(SEEDS, fullSize));
+        for (long first = Trial.SEED; first < end; first += SEEDS) {
+            Map<Long, EditedAccount> accounts = new TreeMap<>();
+            LongStream.range(first, first + SEEDS).forEach(each -> accounts.put(each, new EditedAccount(each)));
+            TestDatabase database = databases.call();
+            for (int round = 0; round < ROUNDS; round++) {
+                if (round > 0) {
+                    accounts.values().forEach(round < ROUNDS - 1 ? EditedAccount::edit : EditedAccount::rollBack);
+                }
+                runRelease(database, accounts, round);
+            }
+        }
+    }
+
+    private static void runRelease(TestDatabase database, Map<Long, EditedAccount> accounts, int round)
+            throws Exception {
+        try (LocalRuntime runtime = LocalRuntime.builder()
+                .functions(new AccountsCatalogue())
+                .bind(Accounts.class, new Accounts(accounts))
+                .start()) {
+            Durable durable =
+                    Durable.start(runtime, DurableOptions.of(database.keys()).lease(ofHours(1)));
+            for (EditedAccount each : accounts.values()) {
+                if (round == 0) {
+                    each.submit(durable);
+                }
+                each.book(durable);
+                each.book(durable);
+            }
+            List<EditedAccount> working = new ArrayList<>(accounts.values());
+            Await.until(() -> "the rest of " + working, () -> {
+                working.removeIf(each -> each.rests(durable));
+                return working.isEmpty();
+            });
+            for (EditedAccount each : accounts.values()) {
+                each.check(durable);
+            }
+        }
+    }
+}
