@@ -144,6 +144,22 @@ class GuideTest {
         }
     }
 
+    @Test
+    void theWrongExampleIsBlockedByItsReplayAndTheRightOneIsNot() throws Exception {
+        try (LocalRuntime runtime = LocalRuntime.start()) {
+            Durable durable = Durable.start(
+                    runtime, DurableOptions.sqlite(folder.resolve("shop.db")).waitingBytes(0));
+            Submitted<Integer> wrong = durable.submit("wrong", ShopCalls.wrong("tea"));
+            Submitted<Integer> right = durable.submit("right", ShopCalls.right("tea"));
+            Await.until(() -> right.status().reason().contains("'delivery'"));
+            Await.until(() -> wrong.status().reason().matches(".*('delivery'|is blocked).*"));
+            TestClock.advance(runtime, ofDays(3));
+
+            assertTrue(right.join() >= 500);
+            Await.until(() -> wrong.status().reason().contains("the step 'charge' is stored as"));
+        }
+    }
+
     private static void insert(Connection connection, Order order) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE orders AS SELECT " + order.id() + " AS id");
@@ -153,7 +169,7 @@ class GuideTest {
     @Test
     void theGuideShowsOnlyThese() throws IOException {
         StringBuilder files = new StringBuilder();
-        for (String name : List.of("GuideTest", "Bank", "MessagesTest", "ChangedCodeTest")) {
+        for (String name : List.of("GuideTest", "Shop", "Bank", "MessagesTest", "ChangedCodeTest")) {
             files.append(Files.readString(Path.of("src/test/java/dev/hypha/durable", name + ".java")));
         }
         String source = files.toString().replaceAll("\\s", "");
