@@ -30,7 +30,8 @@ class ContinuedTest extends WithWorkers {
     }
 
     private List<String> undone() {
-        Await.until(() -> database.count("$queue") + database.count("$waits WHERE seq = 0") == 0);
+        Await.until(() ->
+                database.count("(SELECT seq FROM $queue UNION ALL SELECT seq FROM $waits WHERE seq = 0) work") == 0);
         return scripts.starts().stream().filter(each -> each.startsWith("undo")).toList();
     }
 

@@ -44,7 +44,7 @@ final class IdleTime {
         long next = LongStream.concat(rows.stream().mapToLong(Row::nextTime), LongStream.of(others))
                 .reduce(Millis.MAX, Math::min);
         // The statements have no common snapshot, so what they found counts only if no call has moved meanwhile.
-        return next <= sql.now() || hasLeftWait(sql, rows) || !rows.equals(rows(sql))
+        return next <= sql.now() || hasLeftWait(sql, rows) || hasDueSuccessor(sql) || !rows.equals(rows(sql))
                 ? OptionalLong.empty()
                 : OptionalLong.of(next);
     }
@@ -54,6 +54,18 @@ final class IdleTime {
         Map<Long, Wake> wakes = new HashMap<>();
         rows.forEach(row -> row.waiting.ifPresent(it -> wakes.put(row.seq, Wake.read(it))));
         return !Parking.due(sql, wakes).isEmpty() || Parking.passed(sql, Sql.array(wakes.keySet())).length > 0;
+    }
+
+    private static boolean hasDueSuccessor(Sql sql) throws SQLException {
+        for (long ended : sql.longs("""
+                SELECT expires FROM $waits w WHERE seq = 0 AND kind = 'successor'
+                AND (SELECT state FROM $outcomes WHERE seq = w.expires) <> 'FAILED'
+                """)) {
+            if (Undoing.unfinishedBelow(sql, ended).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<Row> rows(Sql sql) throws SQLException {
