@@ -91,6 +91,34 @@ class AlwaysParkedTest {
     }
 
     @Nested
+    class CheckedReplays extends ReplayCheckTest {
+        CheckedReplays() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class Continued extends ContinuedTest {
+        Continued() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class SecondTry extends SecondTryTest {
+        SecondTry() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class Idle extends IdleTimeTest {
+        Idle() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
     class DeletedSagas extends DeletedSagasTest {
         DeletedSagas() {
             waitingBytes = 0;

@@ -166,6 +166,38 @@ class OnPostgresTest {
     }
 
     @Nested
+    class CheckedReplays extends ReplayCheckTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class Continued extends ContinuedTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class SecondTry extends SecondTryTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class Idle extends IdleTimeTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
     class DeletedSagas extends DeletedSagasTest {
         @Override
         TestDatabase newDatabase() throws Exception {

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,6 +29,7 @@ public final class History {
                 (SELECT expires FROM $waits WHERE seq = w.seq AND kind = w.kind || ' began' AND name = w.name), 'derived'
                 FROM $waits w WHERE seq = ? AND kind IN ('sleep', 'signal', 'first', 'compensation', 'final')
                 AND (kind <> 'signal' OR expires IS NOT NULL OR state <> 'open')
+            UNION ALL SELECT 'carried ', NULL, NULL, 'aside' FROM $waits WHERE seq = ? AND kind = 'carried'
             """;
 
     private final Database database;
@@ -36,6 +38,9 @@ public final class History {
     public record Operation(String kind, String name) {
         public static final Operation CANCEL = new Operation("cancel", "");
         public static final Operation REFUSE_CANCEL = new Operation("final", "");
+
+        /// Is aside in a history that still has [CarriedCompensations].
+        public static final Operation CARRIED = new Operation("carried", "");
 
         public static Operation step(String name) {
             return new Operation("step", name);
@@ -61,7 +66,12 @@ public final class History {
             return new Operation("marker", name);
         }
 
-        /// Says that an operation has followed a checkpoint.
+        /// Says that code without a marker has added to the history behind it. Its entry is aside.
+        public static Operation unasked(String marker) {
+            return new Operation("unasked", marker);
+        }
+
+        /// Says that an operation has followed a checkpoint. Its entry is aside, and may lack a position.
         public static Operation checkpoint(int hash) {
             return new Operation("checkpoint", Integer.toHexString(hash));
         }
@@ -72,6 +82,19 @@ public final class History {
 
         public boolean isMarker() {
             return kind.equals("marker");
+        }
+
+        public boolean isCompensation() {
+            return kind.equals("compensation");
+        }
+
+        public boolean isCheckpoint() {
+            return kind.equals("checkpoint");
+        }
+
+        /// Whether making it a second time would double an effect.
+        public boolean startsWork() {
+            return kind.equals("step") || kind.equals("request");
         }
 
         String stored() {
@@ -99,6 +122,18 @@ public final class History {
         }
     }
 
+    /// The value of a wait that a run has taken.
+    ///
+    /// @param topic empty for a signal
+    /// @param key that of the message
+    public record Received(String name, Optional<String> topic, String key) {
+        @Override
+        public String toString() {
+            return topic.map(it -> "the message '" + key + "' of '" + it + "', which it has taken as '" + name + "'")
+                    .orElse("the signal '" + name + "'");
+        }
+    }
+
     History(Database database) {
         this.database = database;
     }
@@ -107,7 +142,7 @@ public final class History {
     public List<Entry> of(long seq) {
         Map<Operation, Entry> all = new LinkedHashMap<>();
         database.read(sql -> sql.query(
-                        ENTRIES, History::read, seq, Names.stepPrefix(seq).length() + 1, seq, seq))
+                        ENTRIES, History::read, seq, Names.stepPrefix(seq).length() + 1, seq, seq, seq))
                 .forEach(each -> all.merge(each.operation, each, (one, other) -> one.isDerived ? other : one));
         Deque<Entry> timed = all.values().stream()
                 .filter(each -> each.position.isEmpty())
@@ -126,6 +161,51 @@ public final class History {
                 });
         ordered.addAll(timed);
         return ordered;
+    }
+
+    /// The entries that follow one, the oldest first. There are none if that has no position.
+    public List<Entry> after(long seq, Operation operation) {
+        return database.read(sql -> sql.query("""
+                SELECT name, expires AS place, CAST(value AS bigint) AS began, state FROM $waits
+                WHERE seq = ? AND kind = 'history'
+                AND expires > (SELECT expires FROM $waits WHERE seq = ? AND kind = 'history' AND name = ?) ORDER BY expires
+                """, History::read, seq, seq, operation.stored()));
+    }
+
+    /// Whether a marker follows an entry. It reads no other entries.
+    public boolean hasMarkerAfter(long seq, Operation operation) {
+        return database.read(sql -> sql.exists("""
+                SELECT 1 FROM $waits WHERE seq = ? AND kind = 'history' AND name > 'marker ' AND name < 'marker!'
+                AND expires > (SELECT expires FROM $waits WHERE seq = ? AND kind = 'history' AND name = ?) LIMIT 1
+                """, seq, seq, operation.stored()));
+    }
+
+    /// The signals that a workflow has read and the messages that it has taken, by their waits.
+    public Map<Operation, Received> received(long seq) {
+        return database.read(sql -> sql.query("""
+                SELECT * FROM (SELECT name, state,
+                    (SELECT value FROM $waits WHERE seq = w.seq AND kind = 'signal came' AND name = w.name) AS message
+                    FROM $waits w WHERE seq = ? AND kind = 'signal' AND value IS NOT NULL) found
+                WHERE message IS NOT NULL OR state <> 'open'
+                """, History::readReceived, seq)).stream()
+                .collect(Collectors.toMap(each -> new Operation("signal", each.name), each -> each));
+    }
+
+    private static Received readReceived(ResultSet row) throws SQLException {
+        Optional<String> message = Sql.optional(row, "message");
+        return new Received(
+                row.getString("name"),
+                message.map(Inbox::topicOf),
+                message.map(Inbox::keyOf).orElse(""));
+    }
+
+    /// The JSON of the answer to the message that a wait has taken.
+    public Optional<String> replyOf(Waits.Key wait) {
+        long seq = wait.run().seq();
+        return database.read(sql -> sql.first("""
+                SELECT value FROM $waits WHERE seq = ? AND kind = 'reply' AND value IS NOT NULL
+                AND name = (SELECT value FROM $waits WHERE seq = ? AND kind = 'signal came' AND name = ?)
+                """, row -> row.getString(1), seq, seq, wait.name()));
     }
 
     private static Entry read(ResultSet row) throws SQLException {
@@ -178,8 +258,10 @@ public final class History {
                 operation.stored()));
     }
 
-    /// Puts a cancel behind the newest entry. It shares that position, because any client may cancel.
+    /// Puts a cancel behind the newest entry. It shares that position, because any client may cancel. Before the
+    /// first step or wait after `continueAsNew`, that entry is a compensation of the history before.
     static void appendCancel(Sql sql, long seq) throws SQLException {
+        CarriedCompensations.restore(sql, seq);
         sql.update("""
                 INSERT INTO $waits (seq, kind, name, expires, value, state)
                 SELECT seq, 'history', ?, max(expires), CAST({now} AS text), 'aside' FROM $waits
