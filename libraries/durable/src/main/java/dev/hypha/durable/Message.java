@@ -8,6 +8,10 @@ public interface Message<T> {
     /// The [code][DurableException#code] of the exception that a sender gets for a refusal.
     String REFUSED = "HYP-DUR-030";
 
+    /// The code of the exception that a sender gets if the workflow is a dead letter when the time of its
+    /// [Durable#ask] is over. The message stays sent, and may be answered after a retry.
+    String DEAD_LETTER = "HYP-DUR-039";
+
     /// The key that the sender gave it.
     ///
     /// @return an empty string if an operator has ended the wait with a signal

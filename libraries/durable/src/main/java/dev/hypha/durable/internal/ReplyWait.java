@@ -1,6 +1,7 @@
 package dev.hypha.durable.internal;
 
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.Message;
 import dev.hypha.durable.internal.data.Answer;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Millis;
@@ -57,12 +58,18 @@ record ReplyWait(Requester requester, String id, Inbox.Sent message) {
         if (known.isPresent()) {
             return known.get().orThrow(Replies.Reply.class);
         }
+        var _ = parent.insisting(
+                store -> { // for a message that a worker of an earlier release has sent
+                    store.replies().hold(parent.run().claim().run(), id, message);
+                    return Optional.of(true);
+                });
         Replies.Reply reply;
         while (true) {
             long seen = parent.run().notices();
             Waits.Wait deadline = parent.waits().deadline(question, timeout);
             reply = parent.insisting(_ -> Optional.of(read()));
             if (reply.answer().isPresent() || deadline.over()) {
+                reply = last(reply);
                 break;
             }
             long now = parent.storeTime();
@@ -83,12 +90,28 @@ record ReplyWait(Requester requester, String id, Inbox.Sent message) {
                 Replies.Reply reply = look();
                 long waited = System.nanoTime() - began;
                 if (reply.answer().isPresent() || waited >= longest) {
-                    return reply;
+                    return last(reply);
                 }
                 TimeUnit.NANOSECONDS.sleep(
                         Math.min(longest - waited, Math.clamp(waited / 2, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS)));
             }
         });
+    }
+
+    /// A dead letter is an error only now, because it may still reply if an operator retries it in time.
+    private Replies.Reply last(Replies.Reply reply) {
+        if (!reply.deadLetter()) {
+            return reply;
+        }
+        return new Replies.Reply(
+                Optional.of(
+                        Answer.refusing(
+                                new DurableException(
+                                        DurableException.Kind.CONFLICT,
+                                        Message.DEAD_LETTER,
+                                        "'" + id + "' is a dead letter, and has not replied to the message '"
+                                                + message.key()
+                                                + "', which stays sent. See 'hypha durable describe', retry the call, and ask again with the same key"))));
     }
 
     private Replies.Reply read() {

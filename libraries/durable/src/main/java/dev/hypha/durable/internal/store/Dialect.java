@@ -112,6 +112,9 @@ abstract class Dialect {
 
     abstract boolean hasTables(Sql sql) throws SQLException;
 
+    /// The names of the indexes of the table `waits`.
+    abstract List<String> indexesOfWaits(Sql sql) throws SQLException;
+
     /// Waits until no other transaction has called this method.
     abstract void excludeOthers(Sql sql) throws SQLException;
 

@@ -3,7 +3,9 @@ package dev.hypha.durable.internal.store;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.internal.data.Errors;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Stores the signals and messages that are sent to calls. The name of a message's row has two lines: its topic, and
@@ -11,8 +13,20 @@ import java.util.Optional;
 ///
 /// Senders share a lock of the call's row in `calls`. So whoever locks that row sees all accepted messages.
 public final class Inbox {
-    /// Parameters: [#topic].
-    private static final String OF_TOPIC = "FROM $waits WHERE seq = ? AND kind = 'message' AND name > ? AND name < ?";
+    /// The oldest unread message of a topic. Parameters: the call and the topic.
+    private static final String OLDEST = "SELECT name FROM $waits WHERE seq = ? AND " + InboxIndexes.IS_UNREAD + " AND "
+            + InboxIndexes.TOPIC + " = ? ORDER BY expires LIMIT 1";
+
+    /// The messages that a call has taken, the oldest first. Parameter: the call.
+    static final String TAKEN = "FROM $waits WHERE seq = ? AND " + InboxIndexes.GROUP + " = 'taken' ORDER BY expires";
+
+    /// Parameter: pairs of a call's number and a topic, with a space between them.
+    private static final String WITH_MESSAGES = """
+            SELECT receiver FROM (SELECT CAST(substr(value, 1, {position}(value, ' ') - 1) AS bigint) AS receiver,
+                substr(value, {position}(value, ' ') + 1) AS topic FROM {texts}) pairs
+            WHERE (SELECT 1 FROM $waits WHERE seq = pairs.receiver AND
+            """ + InboxIndexes.IS_UNREAD + " AND " + InboxIndexes.TOPIC
+            + " = pairs.topic ORDER BY expires LIMIT 1) = 1";
 
     private static final String NAMED = "FROM $waits WHERE seq = ? AND kind = 'message' AND name = ?";
     static final String UNREAD = "FROM $waits WHERE seq = ? AND kind = 'message' AND state = 'open'";
@@ -66,7 +80,7 @@ public final class Inbox {
                     WHERE ($waits.value IS NULL AND $waits.state = 'open' AND $waits.expires > {now})
                         OR $waits.state = 'doubted' OR ($waits.state = 'unreadable' AND ? = 1)
                     """, to.seq(), name, json, to.isDeadLetter()) > 0) {
-                noteArrival(sql, to.seq(), Waits.Kind.SIGNAL, name, Optional.empty());
+                Arrivals.addSignal(sql, to.seq(), name);
                 return notice(sql, to.seq());
             }
             return sql.exists(
@@ -103,24 +117,18 @@ public final class Inbox {
         return Optional.of(to.seq()).filter(_ -> counts);
     }
 
+    /// A call that is cancelled reads nothing more, although it may take a while to end.
     static boolean isOpen(Sql sql, long seq) throws SQLException {
         return !sql.exists("""
                 SELECT 1 FROM $waits WHERE seq = ? AND kind = 'closed'
+                UNION ALL SELECT 1 FROM $queue WHERE seq = ? AND cancel > 0
                 UNION ALL SELECT 1 FROM $outcomes WHERE seq = ? AND state <> 'FAILED'
-                """, seq, seq);
+                """, seq, seq, seq);
     }
 
-    /// Returns whether this is the value of its key. Each message is later than the last, so that they keep their
-    /// order.
+    /// Returns whether this is the value of its key.
     static boolean add(Sql sql, long seq, Sent message, String state) throws SQLException {
-        boolean isNew = sql.update(
-                        """
-                INSERT INTO $waits (seq, kind, name, value, state, expires)
-                SELECT ?, 'message', ?, ?, ?, CASE WHEN max(expires) >= {now} THEN max(expires) + 1 ELSE {now} END
-                """ + OF_TOPIC + " ON CONFLICT DO NOTHING",
-                        Dialect.concat(
-                                new Object[] {seq, message.name(), message.json(), state}, topic(seq, message.topic())))
-                > 0;
+        boolean isNew = Arrivals.addMessage(sql, seq, message, state);
         if (!isNew && sql.exists("SELECT 1 " + NAMED + " AND value = ?", seq, message.name(), message.json())) {
             return true;
         }
@@ -130,6 +138,7 @@ public final class Inbox {
             return notice(sql, seq);
         } else if (isNew) {
             sql.update("DELETE " + NAMED, seq, message.name());
+            Arrivals.forgetMessage(sql, seq, message.name());
         }
         return matches.orElse(false);
     }
@@ -150,14 +159,56 @@ public final class Inbox {
     public boolean close(long seq) {
         return database.briefly(sql -> {
             excludeSenders(sql, seq);
-            for (String name : sql.texts("SELECT name " + UNREAD, seq)) {
-                if (!MessageKeys.dropIfRepeated(sql, seq, name)) {
-                    return false;
-                }
+            Optional<String> name = unreadAfter(sql, seq, "");
+            while (name.isPresent() && MessageKeys.dropIfRepeated(sql, seq, name.get())) {
+                name = unreadAfter(sql, seq, "");
             }
-            sql.update("INSERT INTO $waits (seq, kind, name) VALUES (?, 'closed', '') ON CONFLICT DO NOTHING", seq);
-            return true;
+            return name.isEmpty() && markClosed(sql, seq);
         });
+    }
+
+    /// Refuses further messages, unless some of certain topics are unread. Those of other topics stay unread.
+    ///
+    /// @return whether it has closed the inbox
+    public boolean closeFor(long seq, Collection<String> topics) {
+        return database.briefly(sql -> {
+            excludeSenders(sql, seq);
+            return withMessages(sql, Map.of(seq, topics)).isEmpty() && markClosed(sql, seq);
+        });
+    }
+
+    private static boolean markClosed(Sql sql, long seq) throws SQLException {
+        sql.update("INSERT INTO $waits (seq, kind, name) VALUES (?, 'closed', '') ON CONFLICT DO NOTHING", seq);
+        return true;
+    }
+
+    /// Names an unread message that has none of some topics, such as `'1' of the topic 'items'`.
+    public Optional<String> unreadBeside(long seq, Collection<String> topics) {
+        return database.read(sql -> {
+            Optional<String> name = unreadAfter(sql, seq, "");
+            while (name.isPresent() && topics.contains(topicOf(name.get()))) {
+                name = unreadAfter(sql, seq, topicOf(name.get()));
+            }
+            return name.map(it -> "'" + keyOf(it) + "' of the topic '" + topicOf(it) + "'");
+        });
+    }
+
+    /// Those of some calls that have an unread message of one of their topics.
+    static List<Long> withMessages(Sql sql, Map<Long, ? extends Collection<String>> topics) throws SQLException {
+        String[] pairs = topics.entrySet().stream()
+                .flatMap(each -> each.getValue().stream().map(topic -> each.getKey() + " " + topic))
+                .toArray(String[]::new);
+        return pairs.length == 0 ? List.of() : sql.query(WITH_MESSAGES, row -> row.getLong(1), (Object) pairs);
+    }
+
+    /// The oldest unread message of the first topic that follows one in the alphabet.
+    private static Optional<String> unreadAfter(Sql sql, long seq, String topic) throws SQLException {
+        return sql.first(
+                "SELECT name FROM $waits WHERE seq = ? AND " + InboxIndexes.IS_UNREAD + " AND " + InboxIndexes.TOPIC
+                        + " > ? ORDER BY " + InboxIndexes.TOPIC + ", expires LIMIT 1",
+                row -> row.getString(1),
+                seq,
+                topic);
     }
 
     /// The update fails the transactions of senders whose snapshots would not show what follows.
@@ -166,19 +217,8 @@ public final class Inbox {
         sql.update("UPDATE $calls SET due = due WHERE seq = ?", seq);
     }
 
-    private static boolean notice(Sql sql, long seq) throws SQLException {
+    static boolean notice(Sql sql, long seq) throws SQLException {
         return sql.update("INSERT INTO $notices (seq) VALUES (?)", seq) > 0;
-    }
-
-    /// @param message the name of the one that the wait has taken
-    static void noteArrival(Sql sql, long seq, Waits.Kind kind, String name, Optional<String> message)
-            throws SQLException {
-        sql.update(
-                "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (?, ?, ?, {now}, ?) ON CONFLICT DO NOTHING",
-                seq,
-                Waits.stored(kind) + " came",
-                name,
-                message);
     }
 
     static String nameOf(String topic, String key) {
@@ -187,10 +227,6 @@ public final class Inbox {
 
     static String keyOf(String name) {
         return name.substring(name.indexOf('\n') + 1);
-    }
-
-    private static Object[] topic(long seq, String topic) {
-        return new Object[] {seq, topic + "\n", topic + "\r"};
     }
 
     static String topicOf(String name) {
@@ -207,18 +243,19 @@ public final class Inbox {
         return taken;
     }
 
-    static boolean dropOldestIfRepeated(Sql sql, long seq, String topic) throws SQLException {
-        List<String> oldest = sql.texts(
-                "SELECT name " + OF_TOPIC + " AND state = 'open' ORDER BY expires, name LIMIT 1", topic(seq, topic));
-        return !oldest.isEmpty() && MessageKeys.dropIfRepeated(sql, seq, oldest.getFirst());
+    /// The name of the oldest unread message of a topic.
+    static Optional<String> oldest(Sql sql, long seq, String topic) throws SQLException {
+        return sql.first(OLDEST, row -> row.getString(1), seq, topic);
     }
 
     private static Optional<Taken> takeOldest(Sql sql, long seq, String topic, long until) throws SQLException {
         return sql.first(
-                "UPDATE $waits SET state = 'taken' WHERE name = (SELECT name " + OF_TOPIC
-                        + " AND state = 'open' AND expires <= ? ORDER BY expires, name LIMIT 1)"
-                        + " AND seq = ? AND kind = 'message' AND state = 'open' RETURNING name, value",
+                "UPDATE $waits SET state = 'taken' WHERE name = (" + OLDEST + ") AND seq = ? AND kind = 'message'"
+                        + " AND state = 'open' AND " + Arrivals.TIME_OF_MESSAGE + " <= ? RETURNING name, value",
                 row -> new Taken(row.getString(1), row.getString(2)),
-                Dialect.concat(topic(seq, topic), until, seq));
+                seq,
+                topic,
+                seq,
+                until);
     }
 }

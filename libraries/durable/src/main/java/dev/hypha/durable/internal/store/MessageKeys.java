@@ -19,7 +19,7 @@ final class MessageKeys {
                 + String.join(
                         "",
                         sql.query(
-                                "SELECT name, value FROM $waits WHERE seq = ? AND kind = 'message' AND state = 'taken' ORDER BY expires",
+                                "SELECT name, value " + Inbox.TAKEN,
                                 row -> ofName(row.getString(1)) + ofValue(row.getString(2)),
                                 from));
         if (!all.isEmpty()) {
@@ -43,10 +43,14 @@ final class MessageKeys {
 
     /// Deletes an unread message if its key is remembered. A sender with an old snapshot could not see that.
     static boolean dropIfRepeated(Sql sql, long seq, String name) throws SQLException {
-        return sql.update("""
+        boolean isRepeated = sql.update("""
                 DELETE FROM $waits WHERE seq = ? AND kind = 'message' AND name = ?
                 AND (SELECT {position}(value, ?) FROM $waits WHERE seq = ? AND kind = 'keys') > 0
                 """, seq, name, ofName(name), seq) > 0;
+        if (isRepeated) {
+            Arrivals.forgetMessage(sql, seq, name);
+        }
+        return isRepeated;
     }
 
     private static String ofName(String name) {

@@ -44,6 +44,7 @@ final class PostgresDialect extends Dialect {
                 Map.entry("among", "= ANY(ARRAY("),
                 Map.entry("end", "))"),
                 Map.entry("position", "strpos"),
+                Map.entry("newline", "chr(10)"),
                 Map.entry("lock", "FOR UPDATE"),
                 Map.entry("share", "FOR KEY SHARE"),
                 Map.entry("skip", "FOR UPDATE SKIP LOCKED"),
@@ -68,6 +69,14 @@ final class PostgresDialect extends Dialect {
         // Not to_regclass: within a transaction, it may not see what another one has just created.
         return sql.exists("""
                 SELECT 1 FROM pg_catalog.pg_tables WHERE tablename = '$meta' AND schemaname = ANY(current_schemas(false))
+                """);
+    }
+
+    @Override
+    List<String> indexesOfWaits(Sql sql) throws SQLException {
+        return sql.texts("""
+                SELECT (SELECT relname FROM pg_catalog.pg_class WHERE oid = indexrelid) FROM pg_catalog.pg_index
+                WHERE indrelid = to_regclass('$waits')
                 """);
     }
 

@@ -1,5 +1,7 @@
 package dev.hypha.durable.internal.store;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.hypha.durable.CallState;
 import dev.hypha.durable.internal.data.Answer;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
@@ -13,10 +15,26 @@ public final class Replies {
     private static final int NEWEST_KEPT = 20;
     private static final long ASKED_KEPT_MILLIS = Duration.ofMinutes(10).toMillis();
 
+    /// Parameters: the call, a [group][InboxIndexes#GROUP], and a time.
+    private static final String OLDER = "FROM $waits WHERE seq = ? AND " + InboxIndexes.GROUP + " = ? AND expires < ?";
+
+    private static final String NEWEST =
+            "SELECT name, expires " + OLDER + " ORDER BY expires DESC LIMIT " + NEWEST_KEPT;
+    private static final String LACKS_MESSAGE =
+            "(SELECT 1 FROM $waits m WHERE m.seq = $waits.seq AND m.kind = 'message' AND m.name = $waits.name) IS NULL";
+
     private final Database database;
 
     /// A reply, if it has come.
-    public record Reply(Optional<Answer> answer) {}
+    ///
+    /// @param deadLetter whether it can only come after a retry of the call; unknown to earlier releases
+    public record Reply(
+            Optional<Answer> answer,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean deadLetter) {
+        public Reply(Optional<Answer> answer) {
+            this(answer, false);
+        }
+    }
 
     Replies(Database database) {
         this.database = database;
@@ -26,11 +44,26 @@ public final class Replies {
     public boolean ask(Inbox.Receiver to, Inbox.Sent message) {
         return database.run(Database.Mode.TRANSACTION, true, sql -> {
             Optional<Long> receiver = Inbox.send(sql, to, message);
-            return receiver.isPresent() && sql.update("""
-                INSERT INTO $waits (seq, kind, name, expires, state) VALUES (?, 'reply', ?, {now}, 'asked')
-                ON CONFLICT (seq, kind, name) DO UPDATE SET state = 'asked', expires = excluded.expires
-                """, receiver.get(), message.name()) > 0;
+            if (receiver.isPresent()) {
+                sql.update("""
+                        INSERT INTO $waits (seq, kind, name, expires, state) SELECT seq, 'reply', name, {now}, 'asked'
+                        FROM $waits WHERE seq = ? AND kind IN ('message', 'reply') AND name = ? LIMIT 1
+                        ON CONFLICT (seq, kind, name) DO UPDATE SET state = 'asked', expires =
+                        """ + HeldReplies.NEW_TIME, receiver.get(), message.name());
+            }
+            return receiver.isPresent();
         });
+    }
+
+    /// [Keeps][HeldReplies] the reply to a message for the workflow that has asked.
+    public void hold(RunId asker, String id, Inbox.Sent message) {
+        var asked = new HeldReplies.Asked(id, message.name());
+        if (!database.read(sql -> HeldReplies.isHeld(sql, asker.seq(), asked))) {
+            var _ = database.briefly(sql -> {
+                HeldReplies.hold(sql, asker.seq(), asked);
+                return true;
+            });
+        }
     }
 
     /// Reads a reply. It is a refusal also if none can come any more.
@@ -39,27 +72,29 @@ public final class Replies {
         return database.read(sql -> sql.first("""
                 SELECT (SELECT value FROM $waits WHERE seq = c.seq AND kind = 'reply' AND name = ?) AS reply,
                     (SELECT state FROM $waits WHERE seq = c.seq AND kind = 'message' AND name = ?) AS message,
-                    (SELECT state FROM $outcomes WHERE seq = c.seq AND state <> 'FAILED') AS outcome
+                    (SELECT state FROM $outcomes WHERE seq = c.seq) AS outcome
                 FROM $calls c WHERE id = ?
-                """, row -> new Reply(answerIn(row, id, key)), name, name, id))
+                """, row -> replyIn(row, id, key), name, name, id))
                 .orElseThrow(() -> Errors.unknown(id));
     }
 
-    private static Optional<Answer> answerIn(ResultSet row, String id, String key) throws SQLException {
+    private static Reply replyIn(ResultSet row, String id, String key) throws SQLException {
         Optional<String> reply = Sql.optional(row, "reply");
         String message = Sql.text(row, "message");
-        if (reply.isPresent()
-                || message.equals("next")
-                || (!message.isEmpty() && Sql.optional(row, "outcome").isEmpty())) {
-            return reply.map(json -> Json.read(json, Answer.class));
+        String outcome = Sql.text(row, "outcome");
+        boolean isDeadLetter = outcome.equals(CallState.FAILED.name());
+        if (reply.isPresent()) {
+            return new Reply(reply.map(json -> Json.read(json, Answer.class)));
+        } else if (message.equals("next") || (!message.isEmpty() && (outcome.isEmpty() || isDeadLetter))) {
+            return new Reply(Optional.empty(), isDeadLetter);
         }
         String what = switch (message) {
             case "open" -> "has ended without reading";
             case "taken" -> "has ended without replying to";
             default -> "has begun anew, and keeps no reply to";
         };
-        return Optional.of(Answer.refusing(Errors.wrongState("'" + id + "' " + what + " the message '" + key
-                + "'; see 'hypha durable describe' before you send it under another key")));
+        return new Reply(Optional.of(Answer.refusing(Errors.wrongState("'" + id + "' " + what + " the message '" + key
+                + "'; see 'hypha durable describe' before you send it under another key"))));
     }
 
     /// The key of the message that a wait has taken; empty if a signal has ended the wait.
@@ -104,23 +139,41 @@ public final class Replies {
         if (!LiveRow.lockIfCurrent(sql, wait.run())) {
             return false;
         }
-        sql.update("""
+        sql.update(
+                """
                 INSERT INTO $waits (seq, kind, name, value, expires)
                 SELECT seq, 'reply', value, ?, {now} FROM $waits
                 WHERE seq = ? AND kind = 'signal came' AND name = ? AND value IS NOT NULL
-                ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value, expires = excluded.expires
-                WHERE $waits.value IS NULL
-                """, Json.write(answer), wait.run().seq(), wait.name());
+                ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value, expires =
+                """ + HeldReplies.NEW_TIME + " WHERE $waits.value IS NULL",
+                Json.write(answer),
+                wait.run().seq(),
+                wait.name());
         return true;
     }
 
-    /// Deletes the replies whose messages are gone, except the newest and those that a sender may be about to read.
+    /// Moves the replies of an ended call to its successor, which has got its messages.
+    static void handOver(Sql sql, long from, long to) throws SQLException {
+        sql.update("UPDATE $waits SET seq = ? WHERE seq = ? AND kind = 'reply'", to, from);
+        sql.update("DELETE FROM $waits WHERE seq = ? AND kind = 'reply' AND value IS NULL AND " + LACKS_MESSAGE, to);
+        trim(sql, to);
+    }
+
+    /// Deletes the replies whose messages are gone, except the newest, those that a sender may be about to read, and
+    /// those that are [held][HeldReplies]. It reads none of the last two kinds, of which there may be many.
     static void trim(Sql sql, long seq) throws SQLException {
-        sql.update("""
-                DELETE FROM $waits WHERE seq = ? AND kind = 'reply' AND (state <> 'asked' OR expires < {now} - ?)
-                AND (SELECT 1 FROM $waits m WHERE m.seq = $waits.seq AND m.kind = 'message' AND m.name = $waits.name) IS NULL
-                AND name NOT IN (SELECT name FROM $waits WHERE seq = ? AND kind = 'reply' AND value IS NOT NULL
-                    ORDER BY expires DESC LIMIT ?)
-                """, seq, ASKED_KEPT_MILLIS, seq, NEWEST_KEPT);
+        Object newest = sql.texts(
+                        "SELECT name FROM (SELECT * FROM (" + NEWEST + ") asked UNION ALL SELECT * FROM (" + NEWEST
+                                + ") unasked) replies ORDER BY expires DESC LIMIT " + NEWEST_KEPT,
+                        seq,
+                        "asked",
+                        HeldReplies.AHEAD,
+                        seq,
+                        "unasked",
+                        HeldReplies.AHEAD)
+                .toArray(String[]::new);
+        String delete = "DELETE " + OLDER + " AND NOT (name {in}) AND " + LACKS_MESSAGE;
+        sql.update(delete, seq, "asked", sql.now() - ASKED_KEPT_MILLIS, newest);
+        sql.update(delete, seq, "unasked", HeldReplies.AHEAD, newest);
     }
 }

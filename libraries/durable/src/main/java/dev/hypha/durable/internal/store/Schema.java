@@ -87,6 +87,7 @@ public final class Schema {
                 .orElseGet(() -> database.run(Database.Mode.TRANSACTION, true, Schema::migrate));
         checkVersion(header, database.name());
         ReplicaIdentity.addToExistingTables(database);
+        InboxIndexes.addToExistingTables(database);
         return header.storeId();
     }
 
@@ -107,6 +108,7 @@ public final class Schema {
         }
         if (found.isEmpty()) {
             ReplicaIdentity.addToNewTables(sql);
+            InboxIndexes.addToNewTables(sql);
             sql.update("INSERT INTO $meta VALUES (0, ?, 0)", UUID.randomUUID().toString());
         }
         sql.update("UPDATE $meta SET version = {version}");
@@ -155,6 +157,7 @@ public final class Schema {
                 PostgresDialect.INSTANCE.expand(String.join(";\n", SCRIPTS)).strip();
         List<String> lines =
                 new ArrayList<>(List.of(all.replaceAll("CREATE (TABLE|INDEX|SEQUENCE)", "$0 IF NOT EXISTS")));
+        InboxIndexes.ALL.forEach(index -> lines.add(PostgresDialect.INSTANCE.expand(index.statement())));
         Stream.of("meta", "notices", "pokes", "starts")
                 .forEach(table -> lines.add("ALTER TABLE hypha_durable_" + table + " REPLICA IDENTITY FULL"));
         lines.add(PostgresDialect.INSTANCE.expand("""

@@ -22,6 +22,7 @@ final class SqliteDialect extends Dialect {
                 Map.entry("among", "IN ("),
                 Map.entry("end", ")"),
                 Map.entry("position", "instr"),
+                Map.entry("newline", "char(10)"),
                 Map.entry("lock", ""),
                 Map.entry("skip", ""),
                 Map.entry("share", ""),
@@ -42,6 +43,11 @@ final class SqliteDialect extends Dialect {
     @Override
     boolean hasTables(Sql sql) throws SQLException {
         return sql.exists("SELECT 1 FROM sqlite_master WHERE name = '$meta'");
+    }
+
+    @Override
+    List<String> indexesOfWaits(Sql sql) throws SQLException {
+        return sql.texts("SELECT name FROM sqlite_master WHERE type = 'index' AND tbl_name = '$waits'");
     }
 
     @Override

@@ -13,9 +13,8 @@ import java.util.function.Consumer;
 
 /// Starts a workflow for a message if none runs under its id. An ended call gives up the id, and keeps its outcome.
 ///
-/// A workflow that has closed its inbox may still save its state, so its successor must not run yet. That call is
-/// listed
-/// under the number 0, and the upkeep submits it.
+/// A workflow that has closed its inbox or is cancelled may still save its state, so its successor must not run yet.
+/// That call is listed under the number 0, and the upkeep submits it.
 public final class Successors {
     private final Database database;
     private final String storeId;
@@ -77,10 +76,13 @@ public final class Successors {
 
     /// Keeps a message for the successor of a call. One that the call has left unread moves on when it is sent again.
     static boolean defer(Sql sql, long seq, Inbox.Sent message) throws SQLException {
-        sql.update(
-                "DELETE FROM $waits WHERE seq = ? AND kind = 'message' AND name = ? AND state = 'open'",
-                seq,
-                message.name());
+        if (sql.update(
+                        "DELETE FROM $waits WHERE seq = ? AND kind = 'message' AND name = ? AND state = 'open'",
+                        seq,
+                        message.name())
+                > 0) {
+            Arrivals.forgetMessage(sql, seq, message.name());
+        }
         return Inbox.add(sql, seq, message, "next");
     }
 
@@ -101,12 +103,15 @@ public final class Successors {
         long successor = submit(sql, call);
         MessageKeys.remember(sql, ended, successor);
         handOverMessages(sql, ended, successor);
-        sql.update("UPDATE $waits SET seq = ? WHERE seq = ? AND kind = 'reply'", successor, ended);
-        Replies.trim(sql, successor);
+        Replies.handOver(sql, ended, successor);
         return true;
     }
 
     static void handOverMessages(Sql sql, long from, long to) throws SQLException {
+        sql.update("""
+                UPDATE $waits SET seq = ? WHERE seq = ? AND kind = 'message sent' AND (SELECT state FROM $waits m
+                    WHERE m.seq = $waits.seq AND m.kind = 'message' AND m.name = $waits.name) = 'next'
+                """, to, from);
         sql.update(
                 "UPDATE $waits SET seq = ?, state = 'open' WHERE seq = ? AND kind = 'message' AND state = 'next'",
                 to,
@@ -119,12 +124,31 @@ public final class Successors {
                 "SELECT 1 FROM $waits WHERE seq = 0 AND kind = 'successor' AND name = ?", String.valueOf(seq));
     }
 
+    /// Gives the messages of a successor to the cancelled call itself, if that was retried in the meantime.
+    private int reopen() {
+        int reopened = 0;
+        for (long seq : database.read(sql -> sql.longs("""
+                SELECT expires FROM $waits w WHERE seq = 0 AND kind = 'successor'
+                AND (SELECT 1 FROM $queue WHERE seq = w.expires AND cancel = 0 AND state <> 'dead') = 1
+                AND (SELECT 1 FROM $waits WHERE seq = w.expires AND kind = 'closed') IS NULL
+                """))) {
+            reopened += database.transaction(sql -> {
+                if (!sql.exists("SELECT 1 FROM $calls WHERE seq = ? {skip}", seq) || !Inbox.isOpen(sql, seq)) {
+                    return 0;
+                }
+                handOverMessages(sql, seq, seq);
+                return Inbox.notice(sql, seq) ? 1 : 0;
+            });
+        }
+        return reopened;
+    }
+
     /// Submits the successors of the calls that have ended.
     ///
     /// @param damage receives the error of each one that cannot be read
     /// @return their number
     public int startDue(Consumer<DurableException> damage) {
-        int started = 0;
+        int started = reopen();
         for (Map.Entry<Long, String> each :
                 database.read(sql -> sql.query("""
                 SELECT expires, value FROM $waits w WHERE seq = 0 AND kind = 'successor'

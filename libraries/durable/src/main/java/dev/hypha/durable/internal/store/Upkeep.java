@@ -115,12 +115,13 @@ public final class Upkeep {
     }
 
     /// Deletes starts that no rate counts any more, and notices that no run will take: a later run reads all anyway.
-    /// Those of ended calls stay until [UnreadMessages] has seen them.
+    /// Those of ended calls stay until [UnreadMessages] has seen them. Also reviews the [HeldReplies].
     public void tidy() {
         deleteIfAny("$starts WHERE expires <= {now}");
         deleteIfAny("$notices WHERE (SELECT 1 FROM $queue WHERE seq = $notices.seq"
-                + " AND (state = 'running' OR waiting IS NOT NULL)) IS NULL"
+                + " AND (state = 'running' OR (waiting IS NOT NULL AND due > {now}))) IS NULL"
                 + " AND (SELECT 1 FROM $outcomes WHERE seq = $notices.seq) IS NULL");
+        HeldReplies.review(database);
     }
 
     /// Whether a worker runs that neither wakes parked parents nor begins compensations.

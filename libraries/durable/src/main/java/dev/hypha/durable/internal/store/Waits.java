@@ -156,7 +156,7 @@ public final class Waits {
                     : message.map(Inbox.Taken::json);
             if (value.isPresent()) {
                 sql.update("UPDATE $waits SET value = ? WHERE " + row, value, seq, stored(key.kind()), key.name());
-                Inbox.noteArrival(sql, seq, key.kind(), key.name(), message.map(Inbox.Taken::name));
+                noteEnd(sql, key, message.map(Inbox.Taken::name));
                 // This is progress. Else three kills would poison a busy workflow that has no steps.
                 sql.update(
                         "UPDATE $queue SET crashes = 0, lost = '' WHERE {run} AND crashes > 0",
@@ -167,6 +167,16 @@ public final class Waits {
             }
         }
         return true;
+    }
+
+    /// @param message the name of the one that the wait has taken
+    private static void noteEnd(Sql sql, Key key, Optional<String> message) throws SQLException {
+        sql.update(
+                "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (?, ?, ?, {now}, ?) ON CONFLICT DO NOTHING",
+                key.run().seq(),
+                stored(key.kind()) + " came",
+                key.name(),
+                message);
     }
 
     private Optional<Found> read(Key key) {
