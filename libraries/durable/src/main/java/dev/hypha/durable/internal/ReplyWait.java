@@ -58,11 +58,11 @@ record ReplyWait(Requester requester, String id, Inbox.Sent message) {
         if (known.isPresent()) {
             return known.get().orThrow(Replies.Reply.class);
         }
-        var _ = parent.insisting(
-                store -> { // for a message that a worker of an earlier release has sent
-                    store.replies().hold(parent.run().claim().run(), id, message);
-                    return Optional.of(true);
-                });
+        // A worker of an earlier release may have sent the message, without a hold.
+        var _ = parent.insisting(store -> {
+            store.replies().hold(parent.run().claim().run(), id, message);
+            return Optional.of(true);
+        });
         Replies.Reply reply;
         while (true) {
             long seen = parent.run().notices();
