@@ -121,7 +121,8 @@ public interface Durable extends Submitter {
     /// @param timeout how long to wait at most
     /// @return empty if no reply came in time; the message stays sent
     /// @throws DurableException with [Message#REFUSED] for a refusal; with another code if the message was not
-    ///     accepted, or no reply can come any more
+    ///     accepted, or no reply can come any more; with [Message#DEAD_LETTER] if the workflow is a dead letter
+    ///     at the end of the timeout
     /// @throws InterruptedException if interrupted while waiting
     default <R> Optional<R> ask(String id, String topic, String key, Object value, Class<R> type, Duration timeout)
             throws InterruptedException {
@@ -205,6 +206,9 @@ public interface Durable extends Submitter {
 
     /// Takes no more messages, unless one of any topic is unread. Afterwards [#send] returns false, and [#sendOrStart]
     /// keeps its message for the next call of this id. So a workflow that ends after this loses none.
+    ///
+    /// A loop that never receives the topic of a message gets a warning. If it neither waits nor has steps, the
+    /// inbox is closed after 100 such tries, and that message stays unread.
     ///
     /// @return false if there is an unread message; receive it, and try again
     /// @throws InterruptedException if the current call is stopped; let it escape

@@ -77,6 +77,27 @@ class AlwaysParkedTest {
     }
 
     @Nested
+    class Inbox extends InboxTest {
+        Inbox() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class Replies extends RepliesTest {
+        Replies() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class Unread extends UnreadTest {
+        Unread() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
     class Messages extends MessagesTest {
         Messages() {
             waitingBytes = 0;

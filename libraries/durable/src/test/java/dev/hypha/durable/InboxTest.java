@@ -69,6 +69,7 @@ class InboxTest extends WithWorkers {
     @Test
     void whatFollowsABurstCountsFromWhenItWasSent() throws Exception {
         start();
+        scripts.define("former", () -> durable.continueAsNew(repeatable("order")));
         scripts.define("order", () -> {
             durable.step("pack", once("pack")).join();
             return durable.awaitFirst("a", ZERO, Event.step("pack"), Event.signal("stop"))
@@ -77,7 +78,7 @@ class InboxTest extends WithWorkers {
                             .orElseThrow() + ", "
                     + durable.receive("c", "item", String.class, ZERO).orElseThrow();
         });
-        durable.submit("order", repeatable("order"), Start.after(ofHours(1)));
+        durable.submit("order", repeatable("former"), Start.after(ofHours(1)));
         endBurst(durable, database, "order", "other");
         durable.signal("order", "stop", true);
         durable.send("order", "item", "1", "tea");

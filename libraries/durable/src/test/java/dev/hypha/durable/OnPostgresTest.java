@@ -120,6 +120,41 @@ class OnPostgresTest {
     }
 
     @Nested
+    class Inbox extends InboxTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class Replies extends RepliesTest {
+        @Test
+        void aMessageCommitsTogetherWithTheHoldOnItsReply() throws Exception {
+            start();
+            durable.submit("account", BankCalls.account(0), Start.after(FOR_EVER));
+            submitParent("transfer", RepliesTest::transfer);
+            awaitRest("transfer", "awaits the reply");
+            assertEquals(
+                    database.sql("SELECT xmin FROM $waits WHERE kind = 'message'"),
+                    database.sql("SELECT xmin FROM $waits WHERE kind = 'asker'"));
+        }
+
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class Unread extends UnreadTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
     class Messages extends MessagesTest {
         @Test
         void aMessageThatIsRepeatedInAnOldSnapshotCountsOnce() throws Exception {

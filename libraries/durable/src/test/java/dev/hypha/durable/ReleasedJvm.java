@@ -3,6 +3,7 @@ package dev.hypha.durable;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.local.LocalRuntimeBuilder;
 import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
@@ -54,9 +55,13 @@ final class ReleasedJvm {
     /// @param keys the arguments of `main`
     /// @param atStart what the program does before [#start] returns
     static void work(String[] keys, Scripts scripts, Consumer<Durable> atStart) throws InterruptedException {
+        work(keys, LocalRuntime.builder(), scripts, atStart);
+    }
+
+    static void work(String[] keys, LocalRuntimeBuilder builder, Scripts scripts, Consumer<Durable> atStart)
+            throws InterruptedException {
         ChildJvm.endWithParent();
-        LocalRuntime runtime = LocalRuntime.builder()
-                .functions(new ScriptsCatalogue())
+        LocalRuntime runtime = builder.functions(new ScriptsCatalogue())
                 .bind(Scripts.class, scripts)
                 .start();
         atStart.accept(Durable.start(

@@ -148,7 +148,11 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
     }
 
     boolean ask(String id, Inbox.Sent message) {
-        return sent(store().replies().ask(receiver(id), checked(message)));
+        boolean counts = store().replies().ask(receiver(id), checked(message));
+        service.currentParent()
+                .filter(_ -> counts)
+                .ifPresent(asker -> store().replies().hold(asker.run().claim().run(), id, message));
+        return sent(counts);
     }
 
     boolean sendOrStart(NewCall call, Inbox.Sent message) {

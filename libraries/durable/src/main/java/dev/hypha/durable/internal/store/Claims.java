@@ -17,13 +17,18 @@ import java.util.TreeMap;
 
 /// Finds calls that are due, and gives them to a worker.
 public final class Claims {
-    /// One row for each fact. The queues are found by jumping through the index, so that their lengths do not matter.
+    /// One row for each fact. The queues and the calls with notices are found by jumping through the indexes, so that
+    /// the number of rows of each does not matter.
     private static final String LOOK = """
             WITH RECURSIVE queues (queue) AS (
                 SELECT min(queue) FROM $queue WHERE state = 'ready'
                 UNION ALL
                 SELECT (SELECT min(queue) FROM $queue WHERE state = 'ready' AND queue > queues.queue)
-                FROM queues WHERE queues.queue IS NOT NULL)
+                FROM queues WHERE queues.queue IS NOT NULL),
+            noticed (seq) AS (
+                SELECT min(seq) FROM $notices
+                UNION ALL
+                SELECT (SELECT min(seq) FROM $notices WHERE seq > noticed.seq) FROM noticed WHERE noticed.seq IS NOT NULL)
             SELECT 'queue' AS fact, queue AS number,
                 (SELECT due FROM $queue WHERE state = 'ready' AND queue = queues.queue ORDER BY due LIMIT 1) AS other,
                 '' AS name
@@ -33,10 +38,10 @@ public final class Claims {
             UNION ALL SELECT 'limits', (SELECT min(due) FROM $pokes), 0, ''
             UNION ALL SELECT 'alone', seq, queue, '' FROM $queue WHERE state = 'alone' AND due <= {now}
                 AND COALESCE(owner, 0) = 0
-            UNION ALL SELECT 'parked', (SELECT seq FROM $notices n WHERE (
+            UNION ALL SELECT 'parked', (SELECT seq FROM noticed n WHERE (
                 SELECT 1 FROM $queue WHERE seq = n.seq AND {parked}) = 1 LIMIT 1), 0, ''
             UNION ALL SELECT 'pause', 0, 0, function_name FROM $pauses
-            UNION ALL SELECT 'notice', seq, 0, '' FROM $notices n
+            UNION ALL SELECT 'notice', seq, 0, '' FROM noticed n
                 WHERE (SELECT owner FROM $queue WHERE seq = n.seq) = ?
             """;
 

@@ -87,12 +87,11 @@ public final class Continuations {
                 .flatMap(Continuations::signalIn)
                 .toArray(String[]::new);
         sql.update("""
-                DELETE FROM $waits WHERE seq = ?
-                AND kind NOT IN ('continued', 'keys', 'reply', 'published', 'watcher', 'submitter', 'signal came')
+                DELETE FROM $waits WHERE seq = ? AND kind {in}
+                AND kind NOT IN ('continued', 'keys', 'published', 'watcher', 'submitter', 'signal came')
                 AND kind NOT IN ('final', 'carried', 'carried place')
-                AND NOT (kind = 'message' AND state = 'open')
                 AND NOT (kind = 'signal' AND state = 'open' AND value IS NOT NULL AND NOT (name {in}))
-                """, seq, noticedSignals);
+                """, seq, InboxRows.otherKinds(sql, seq), noticedSignals);
         sql.update("""
                 DELETE FROM $waits WHERE seq = ? AND kind = 'signal came'
                 AND name NOT IN (SELECT name FROM $waits WHERE seq = ? AND kind = 'signal')
@@ -102,7 +101,7 @@ public final class Continuations {
                 "INSERT INTO $waits (seq, kind, name, state) SELECT seq, 'history', ?, 'aside' FROM $waits WHERE seq = ? AND kind = 'final'",
                 History.Operation.REFUSE_CANCEL.stored(),
                 seq);
-        Replies.trim(sql, seq);
+        InboxRows.deleteRead(sql, seq);
     }
 
     private static Stream<String> signalIn(String event) {

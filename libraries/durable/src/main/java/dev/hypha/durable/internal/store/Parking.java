@@ -35,7 +35,7 @@ public final class Parking {
     /// @param found whether there is new work for workers
     public record Swept(OptionalLong next, boolean found) {}
 
-    private record Arrival(long seq, boolean signal, String name) {}
+    private record Arrival(long seq, String signal) {}
 
     Parking(Database database) {
         this.database = database;
@@ -154,25 +154,21 @@ public final class Parking {
         long[] calls = awaited(wakes);
         Set<Long> live = calls.length == 0 ? Set.of() : Set.copyOf(Queries.unfinished(sql, calls));
         long[] listening = wakes.entrySet().stream()
-                .filter(each -> !each.getValue().signals().isEmpty()
-                        || !each.getValue().topics().isEmpty())
+                .filter(each -> !each.getValue().signals().isEmpty())
                 .mapToLong(Map.Entry::getKey)
                 .toArray();
         Set<Arrival> arrived = listening.length == 0
                 ? Set.of()
                 : Set.copyOf(sql.query(
-                        """
-                SELECT seq, kind, name FROM $waits WHERE seq {in} AND kind IN ('signal', 'message')
-                    AND value IS NOT NULL AND state NOT IN ('taken', 'next')
-                """,
-                        row -> new Arrival(
-                                row.getLong(1), row.getString(2).equals("signal"), Inbox.topicOf(row.getString(3))),
+                        "SELECT seq, name FROM $waits WHERE seq {in} AND kind = 'signal' AND value IS NOT NULL",
+                        row -> new Arrival(row.getLong(1), row.getString(2)),
                         listening));
-        Set<Long> due = new HashSet<>();
+        Map<Long, List<String>> topics = new TreeMap<>();
+        wakes.forEach((seq, wake) -> topics.put(seq, wake.topics()));
+        Set<Long> due = new HashSet<>(Inbox.withMessages(sql, topics));
         wakes.forEach((seq, wake) -> {
             if (!live.containsAll(wake.calls())
-                    || wake.signals().stream().anyMatch(name -> arrived.contains(new Arrival(seq, true, name)))
-                    || wake.topics().stream().anyMatch(name -> arrived.contains(new Arrival(seq, false, name)))) {
+                    || wake.signals().stream().anyMatch(name -> arrived.contains(new Arrival(seq, name)))) {
                 due.add(seq);
             }
         });

@@ -1,18 +1,32 @@
 package dev.hypha.durable.internal.store;
 
+import dev.hypha.durable.Event;
+import dev.hypha.durable.internal.data.Json;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
-/// Finds the messages that calls have left unread.
+/// Finds the messages and signals that calls have left unread.
 public final class UnreadMessages {
+    /// The signals that were sent to a call, and that no `await` has read.
+    private static final String SIGNALS = """
+            kind = 'signal came' AND value IS NULL AND (SELECT 1 FROM $waits
+                WHERE seq = w.seq AND kind = 'signal' AND name = w.name AND state = 'open' AND value IS NOT NULL) = 1
+            """;
+
+    private static final String ENDED =
+            "FROM $waits w WHERE seq {in} AND (SELECT 1 FROM $outcomes WHERE seq = w.seq) = 1";
+
     private final Database database;
 
-    /// Those of one ended call.
+    /// The messages or the signals of one ended call.
     ///
-    /// @param topic that of one of them
-    public record Unread(String id, long count, String topic) {}
+    /// @param example the topic or the name of one of them
+    public record Unread(String id, boolean areSignals, long count, String example) {}
+
+    private record Found(long seq, Unread unread) {}
 
     UnreadMessages(Database database) {
         this.database = database;
@@ -22,9 +36,13 @@ public final class UnreadMessages {
         return database.read(sql -> sql.longs("SELECT count(*) " + Inbox.UNREAD, seq))[0];
     }
 
-    /// Lets the upkeep find the messages of a call that ends outside a worker.
+    /// Lets the upkeep find the messages and signals of a call that ends outside a worker.
     static void notice(Sql sql, long seq) throws SQLException {
-        sql.update("INSERT INTO $notices (seq) SELECT seq " + Inbox.UNREAD + " LIMIT 1", seq);
+        sql.update(
+                "INSERT INTO $notices (seq) SELECT seq " + Inbox.UNREAD
+                        + " UNION ALL SELECT seq FROM $waits w WHERE seq = ? AND " + SIGNALS + " LIMIT 1",
+                seq,
+                seq);
     }
 
     /// The ended calls with notices that no run has taken.
@@ -42,26 +60,57 @@ public final class UnreadMessages {
         }
     }
 
-    /// The unread messages of those of some calls that have ended. Only one caller gets each finding.
+    /// What those of some calls that have ended have left unread. Only one caller gets each finding.
     public List<Unread> claim(long[] seqs) {
         List<Unread> claimed = new ArrayList<>();
-        for (Map.Entry<Long, Unread> each : database.read(sql -> sql.query(
-                """
-                SELECT seq, (SELECT id FROM $calls WHERE seq = w.seq) AS id, count(*), min(name) FROM $waits w
-                WHERE seq {in} AND kind = 'message' AND state = 'open' AND (SELECT 1 FROM $outcomes WHERE seq = w.seq) = 1
-                GROUP BY seq
-                """,
-                row -> Map.entry(
-                        row.getLong(1),
-                        new Unread(Sql.text(row, "id"), row.getLong(3), Inbox.topicOf(row.getString(4)))),
-                seqs))) {
+        for (Found each : database.read(sql -> find(sql, seqs))) {
+            String kind = each.unread().areSignals() ? "unread signals" : "unread";
             if (database.single(sql -> sql.update("""
-                    INSERT INTO $waits (seq, kind, name, expires) SELECT seq, 'unread', '', ? FROM $calls WHERE seq = ?
+                    INSERT INTO $waits (seq, kind, name, expires) SELECT seq, ?, '', ? FROM $calls WHERE seq = ?
                     ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires WHERE $waits.expires <> excluded.expires
-                    """, each.getValue().count(), each.getKey())) > 0) {
-                claimed.add(each.getValue());
+                    """, kind, each.unread().count(), each.seq())) > 0) {
+                claimed.add(each.unread());
             }
         }
         return claimed;
+    }
+
+    private static List<Found> find(Sql sql, long[] seqs) throws SQLException {
+        String columns = "SELECT seq, (SELECT id FROM $calls WHERE seq = w.seq) AS id, count(*), min(name), ";
+        List<Found> found = new ArrayList<>();
+        for (Found each : sql.query(
+                columns + "0 " + ENDED + " AND kind = 'message' AND state = 'open' GROUP BY seq UNION ALL " + columns
+                        + "1 " + ENDED + " AND " + SIGNALS + " GROUP BY seq",
+                row -> new Found(
+                        row.getLong(1),
+                        new Unread(
+                                Sql.text(row, "id"),
+                                row.getInt(5) == 1,
+                                row.getLong(3),
+                                Inbox.topicOf(row.getString(4)))),
+                seqs,
+                seqs)) {
+            if (each.unread().areSignals()) {
+                unnoticedSignals(sql, each).ifPresent(found::add);
+            } else {
+                found.add(each);
+            }
+        }
+        return found;
+    }
+
+    /// A signal that has ended an `awaitFirst` has had its effect, also if nobody has read its value.
+    private static Optional<Found> unnoticedSignals(Sql sql, Found all) throws SQLException {
+        Set<String> noticed = Set.copyOf(sql.texts(
+                "SELECT DISTINCT value FROM $waits WHERE seq = ? AND kind = 'first' AND value IS NOT NULL", all.seq()));
+        List<String> names =
+                sql
+                        .texts("SELECT name FROM $waits w WHERE seq = ? AND " + SIGNALS + " ORDER BY name", all.seq())
+                        .stream()
+                        .filter(name -> !noticed.contains(Json.write(Event.signal(name))))
+                        .toList();
+        return names.stream()
+                .findFirst()
+                .map(name -> new Found(all.seq(), new Unread(all.unread().id(), true, names.size(), name)));
     }
 }

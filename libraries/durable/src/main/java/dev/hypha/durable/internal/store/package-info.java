@@ -32,7 +32,9 @@
 /// | `carried`, `carried place` | that of a compensation | `CarriedCompensations` |
 /// | `undoing`, `stopping` | the number of a workflow | `Undoing` |
 /// | `history` | the kind and name of an operation; `expires` is its position, and `value` its time | `History` |
-/// | `closed`, `unread` | none | `Inbox`, `UnreadMessages` |
+/// | `message sent`, `signal sent` | that of the message or signal; `expires` is its time | `Arrivals` |
+/// | `closed`, `unread`, `unread signals` | none | `Inbox`, `UnreadMessages` |
+/// | `asker` | a hash of the message, and the number of the workflow that has asked | `HeldReplies` |
 /// | `reply` | that of its message | `Replies` |
 /// | `published` | that of the value | `PublishedValues` |
 /// | `continued`, `keys` | none | `Continuations`, `MessageKeys` |

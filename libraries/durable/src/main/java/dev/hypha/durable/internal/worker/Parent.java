@@ -40,6 +40,7 @@ public final class Parent {
     private final ReplayCheck replayCheck;
     private final HistoryCursor history;
     private final Publisher published = new Publisher(this);
+    private final InboxClosing inboxClosing = new InboxClosing(this);
     private final Set<String> used = ConcurrentHashMap.newKeySet();
     private final AtomicLong heldBytes = new AtomicLong(BARE_BYTES);
     private final AtomicLong resultBytes = new AtomicLong();
@@ -104,6 +105,14 @@ public final class Parent {
 
     boolean hasNamedOperations() {
         return !used.isEmpty();
+    }
+
+    int namedOperations() {
+        return used.size();
+    }
+
+    InboxClosing inboxClosing() {
+        return inboxClosing;
     }
 
     Optional<SagaGuard.BadSignal> badSignal() {

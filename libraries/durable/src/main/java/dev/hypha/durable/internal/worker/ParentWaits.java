@@ -46,16 +46,7 @@ public record ParentWaits(Parent parent, Run run) {
     }
 
     public boolean closeInbox() throws InterruptedException {
-        parent.requireRepeatable("closeInbox");
-        run.throwIfStopped();
-        // The text is part of the format.
-        return parent.journal()
-                .ask(
-                        "the closing of the inbox",
-                        Boolean.class,
-                        true,
-                        Optional.empty(),
-                        in -> in.store().inbox().close(run.runId().seq()));
+        return parent.inboxClosing().close();
     }
 
     private <T> Optional<T> await(
@@ -119,6 +110,8 @@ public record ParentWaits(Parent parent, Run run) {
             long seen = run.notices();
             Waits.Wait wait = parent.insisting(store -> store.waits().check(key, Millis.of(timeout), events));
             if (wait.over() || wait.value().isPresent()) {
+                boolean hasValue = key.kind() == Waits.Kind.SIGNAL && !wait.over();
+                parent.inboxClosing().waited(names(events, Event.Kind.MESSAGE), timeout, hasValue);
                 return wait;
             }
             parent.published().store();

@@ -124,17 +124,32 @@ final class RunWarnings {
                 step);
     }
 
-    /// Warns of the messages that some ended calls have not read.
+    /// Warns of the messages and signals that some ended calls have not read.
     static void checkUnread(DurableStore store, long[] ended) {
         if (ended.length > 0) {
             store.unreadMessages()
                     .claim(ended)
                     .forEach(it -> LOG.warn(
-                            "HYP-DUR-029 the durable call '{}' has ended with unread messages: {}, such as of the topic '{}'. 'hypha durable timeline' lists them. To end only with an empty inbox, use Durable.closeInbox",
+                            it.areSignals()
+                                    ? "HYP-DUR-029 the durable call '{}' has ended with unread signals: {}, such as '{}'. 'hypha durable timeline' lists them. Check the name, and whether the call awaits it on each way"
+                                    : "HYP-DUR-029 the durable call '{}' has ended with unread messages: {}, such as of the topic '{}'. 'hypha durable timeline' lists them. To end only with an empty inbox, use Durable.closeInbox",
                             it.id(),
                             it.count(),
-                            it.topic()));
+                            it.example()));
         }
+    }
+
+    /// @param message such as `'1' of the topic 'items'`
+    void strayMessage(Claim claim, String message, Set<String> topics, boolean hasClosed) {
+        LOG.warn(
+                "HYP-DUR-040 the workflow '{}' of {} keeps trying to close its inbox, but has the message {}, and receives only {}. {}. Correct the sender, or deploy code that receives this topic",
+                claim.id(),
+                claim.call().kind().function(),
+                message,
+                topics,
+                hasClosed
+                        ? "As it never waits between its tries, the inbox is closed now, and the message stays unread"
+                        : "It cannot close until that is read");
     }
 
     void refused(DurableException refusal) {
