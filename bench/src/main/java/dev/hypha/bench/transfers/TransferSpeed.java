@@ -37,7 +37,7 @@ public final class TransferSpeed {
     private static final List<Batch> BATCHES = List.of(
             new Batch("large", Size.of(32, 2), Size.of(20_000_000, 200_000), Size.of(1, 0)),
             new Batch("long", Size.of(40, 2), Size.of(20_000_000, 200_000), Size.of(10, 0)),
-            new Batch("small", Size.of(2_000, 4), 100_000, 0));
+            new Batch("small", Size.of(1_000, 4), 100_000, 0));
 
     private final Path folder;
     private final Path machines;

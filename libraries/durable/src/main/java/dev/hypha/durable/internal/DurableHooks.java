@@ -32,6 +32,11 @@ public final class DurableHooks {
         return TestClock.advance(node, by);
     }
 
+    /// See [TestClock].
+    public static Optional<Duration> idleTime(DistributedRuntime node) {
+        return TestClock.idleTime(node);
+    }
+
     /// Why a node cannot use its store now.
     public static Optional<DurableException> storeProblem(DistributedRuntime node) {
         return DurableService.of(node).storeProblem();

@@ -12,7 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The store of a [TestCluster]'s durable calls, with a clock that the test moves forward. It needs
 /// `dev.hypha:durable`.
@@ -22,11 +26,15 @@ import java.util.Optional;
 public final class DurableClock implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofMillis(10);
 
     private final TestCluster cluster;
     private final Optional<Path> folder;
     private final DurableHooks.Restarts restarts = new DurableHooks.Restarts();
+    private final Set<FoundWait> skipped = ConcurrentHashMap.newKeySet();
     private volatile boolean restartsParents;
+
+    private record FoundWait(String id, String name, Instant end) {}
 
     private DurableClock(TestCluster cluster, DurableOptions options, Optional<Path> folder) {
         this.cluster = cluster;
@@ -88,7 +96,8 @@ public final class DurableClock implements AutoCloseable {
         return DurableHooks.advanceClock(cluster.client(), by);
     }
 
-    /// Waits until a call has reached a sleep or an `await`, and moves the clock to the end of that wait.
+    /// Waits until a call or one of its steps has reached a sleep or an `await`, and moves the clock to the end of that
+    /// wait. A second skip of a name waits for the next wait of that name, as after `continueAsNew`.
     ///
     /// @param id the call
     /// @param name the name of the sleep or of the signal
@@ -96,24 +105,73 @@ public final class DurableClock implements AutoCloseable {
     /// @throws AssertionError with the call's state, if it ends or does not get there within a minute
     /// @throws InterruptedException if interrupted while waiting
     public Instant skip(String id, String name) throws InterruptedException {
-        DurableOperator operator = Durable.of(cluster.client()).operator();
-        for (long begun = System.nanoTime(); ; Thread.sleep(10)) {
-            Optional<DurableOperator.Details> call = operator.describe(id);
-            Optional<Instant> end = call.stream()
-                    .flatMap(details -> details.waits().stream())
-                    .filter(wait -> wait.name().equals(name))
-                    .flatMap(wait -> wait.until().stream())
-                    .findFirst();
-            if (end.isPresent()) {
-                Duration left = Duration.between(now(), end.get());
+        for (long begun = System.nanoTime(); ; Thread.sleep(PAUSE)) {
+            boolean isLate = System.nanoTime() - begun > PATIENCE.toNanos();
+            boolean isSettled = hasEnded(id) || isLate;
+            boolean isIdle = DurableHooks.idleTime(cluster.client()).isPresent();
+            List<FoundWait> waits = waitsOf(id, name);
+            Optional<FoundWait> next = waits.stream()
+                    .filter(each -> !skipped.contains(each))
+                    .findFirst()
+                    .or(() -> waits.stream().findFirst().filter(_ -> isSettled || isIdle));
+            if (next.isPresent()) {
+                skipped.add(next.get());
+                Duration left = Duration.between(now(), next.get().end());
                 return advance(left.isNegative() ? Duration.ZERO : left);
-            } else if (call.filter(details -> details.status().state().hasEnded())
-                            .isPresent()
-                    || System.nanoTime() - begun > PATIENCE.toNanos()) {
-                throw new AssertionError("the call '" + id + "' has not reached the wait '" + name + "': "
-                        + call.map(Object::toString).orElse("there is no such call"));
+            } else if (isSettled) {
+                throw new AssertionError(
+                        "the call '" + id + "' has not reached the wait '" + name + "': " + stateOf(id));
             }
         }
+    }
+
+    /// Those of a call, and then those of its unfinished steps on any level.
+    private List<FoundWait> waitsOf(String id, String name) {
+        List<FoundWait> found = new ArrayList<>();
+        describe(id).ifPresent(call -> {
+            call.waits().stream()
+                    .filter(wait -> wait.name().equals(name))
+                    .flatMap(wait -> wait.until().stream())
+                    .forEach(end -> found.add(new FoundWait(id, name, end)));
+            call.steps().stream()
+                    .map(DurableOperator.Step::status)
+                    .filter(step -> !step.state().hasEnded())
+                    .forEach(step -> found.addAll(waitsOf(step.id(), name)));
+        });
+        return found;
+    }
+
+    /// Lets the clock move by itself until a call has ended. Whenever all durable calls wait, it jumps to the next end
+    /// of a sleep, timeout, delay or pause between attempts, or to the next occurrence of a schedule.
+    ///
+    /// So send signals first: their timeouts pass too. The clock does not jump while a call is due but paused, or
+    /// waits in memory with `within`, a time limit or spawned calls. Use [#skip] for these.
+    ///
+    /// @param id the call
+    /// @return the new time
+    /// @throws AssertionError with the call's state, if it has not ended within a minute
+    /// @throws InterruptedException if interrupted while waiting
+    public Instant skipUntilEnded(String id) throws InterruptedException {
+        for (long begun = System.nanoTime(); System.nanoTime() - begun <= PATIENCE.toNanos(); Thread.sleep(PAUSE)) {
+            Optional<Duration> idle = DurableHooks.idleTime(cluster.client());
+            if (hasEnded(id)) { // only now, or the clock could jump once more after its end
+                return now();
+            }
+            idle.filter(Duration::isPositive).ifPresent(this::advance);
+        }
+        throw new AssertionError("the call '" + id + "' has not ended: " + stateOf(id));
+    }
+
+    private Optional<DurableOperator.Details> describe(String id) {
+        return Durable.of(cluster.client()).operator().describe(id);
+    }
+
+    private boolean hasEnded(String id) {
+        return describe(id).filter(call -> call.status().state().hasEnded()).isPresent();
+    }
+
+    private String stateOf(String id) {
+        return describe(id).map(Object::toString).orElse("there is no such call");
     }
 
     /// Deletes the store, if it is a temporary one.

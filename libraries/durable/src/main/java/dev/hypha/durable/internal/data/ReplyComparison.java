@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal.data;
 
+import java.math.BigDecimal;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,13 +13,16 @@ import java.util.stream.Stream;
 public enum ReplyComparison {
     /// Equal, except for the order of elements, which for a set differs between JVMs.
     SAME,
-    /// It shows no other decision: it has other fields or another type, or differs in prose, a time or a UUID.
+    /// It shows no other decision: it has other fields or another type, or differs in prose, a time or an id.
     REWORDED,
     /// It has another number, boolean, word or count of elements, or only one of the two is a refusal.
     CONTRADICTING;
 
-    private static final Pattern PROSE_TIME_OR_UUID =
-            Pattern.compile("(?s).*\\s.*|\\d{4}-\\d\\d-\\d\\dT.*|\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    /// Such as the name of an enum, or an amount in a string.
+    private static final Pattern WORD_OR_AMOUNT = Pattern.compile("[\\p{L}_-]*|-?\\d{1,9}(\\.\\d+)?");
+
+    /// Clocks and random ids give numbers beyond this. They differ in each replay, and that has always been harmless.
+    private static final BigDecimal AMOUNT_MAX = BigDecimal.valueOf(1_000_000_000);
 
     public static ReplyComparison of(Answer stored, Answer given) {
         if (stored.equals(given)) {
@@ -38,12 +42,12 @@ public enum ReplyComparison {
             return REWORDED;
         }
         return switch (stored.getNodeType()) {
-            case NUMBER -> stored.decimalValue().compareTo(given.decimalValue()) == 0 ? SAME : CONTRADICTING;
+            case NUMBER -> of(stored.decimalValue(), given.decimalValue());
             case STRING ->
-                PROSE_TIME_OR_UUID.matcher(stored.textValue()).matches()
-                                || PROSE_TIME_OR_UUID.matcher(given.textValue()).matches()
-                        ? REWORDED
-                        : CONTRADICTING;
+                WORD_OR_AMOUNT.matcher(stored.textValue()).matches()
+                                && WORD_OR_AMOUNT.matcher(given.textValue()).matches()
+                        ? CONTRADICTING
+                        : REWORDED;
             case ARRAY -> stored.size() == given.size() ? ofElements(stored, given) : CONTRADICTING;
             case OBJECT ->
                 worst(Stream.concat(
@@ -51,6 +55,13 @@ public enum ReplyComparison {
                         stored.properties().stream().map(each -> of(each.getValue(), given.path(each.getKey())))));
             default -> CONTRADICTING;
         };
+    }
+
+    private static ReplyComparison of(BigDecimal stored, BigDecimal given) {
+        if (stored.compareTo(given) == 0) {
+            return SAME;
+        }
+        return stored.abs().min(given.abs()).compareTo(AMOUNT_MAX) < 0 ? CONTRADICTING : REWORDED;
     }
 
     private static ReplyComparison ofElements(JsonNode stored, JsonNode given) {

@@ -12,6 +12,10 @@ class ReplyComparisonTest {
     @CsvSource(delimiter = '|', textBlock = """
             100                    | 100.0                  | SAME
             100                    | 101                    | CONTRADICTING
+            1798900000000          | 1798900000017          | REWORDED
+            "order-8f3a"           | "order-07c1"           | REWORDED
+            "2060-01-01"           | "2060-01-02"           | REWORDED
+            "1.50"                 | "1.75"                 | CONTRADICTING
             true                   | false                  | CONTRADICTING
             "PAID"                 | "DECLINED"             | CONTRADICTING
             "ok"                   | "thank you"            | REWORDED
