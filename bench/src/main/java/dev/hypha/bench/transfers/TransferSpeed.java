@@ -122,8 +122,8 @@ public final class TransferSpeed {
         }
     }
 
-    /// A host gets its jars in the first run, and archives their classes in the second. After a build, the launcher also
-    /// makes its own cache in the background, which would take a processor from the first batch.
+    /// A host gets its jars in the first run, and archives their classes in the second. After a build, the launcher
+    /// also makes its own cache in the background, which would take a processor from the first batch.
     private void fillCaches() throws IOException, InterruptedException {
         Batch first = new Batch("first", HOSTS * PROCESSORS, 1, Size.of(1, 0));
         writeInputs(first);

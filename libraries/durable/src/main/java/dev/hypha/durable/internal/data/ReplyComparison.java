@@ -1,7 +1,7 @@
 package dev.hypha.durable.internal.data;
 
-import java.math.BigDecimal;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
