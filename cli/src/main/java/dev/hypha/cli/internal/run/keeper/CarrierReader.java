@@ -54,10 +54,9 @@ final class CarrierReader {
             if (start + length == end) {
                 fill(others);
             }
-            for (int at = start + length; at < end; at++) {
-                if (buffer[at] == '\n') {
-                    return at;
-                }
+            int at = ByteSearch.indexOf(buffer, start + length, end, (byte) '\n', (byte) '\n');
+            if (at < end) {
+                return at;
             }
             length = end - start;
         }

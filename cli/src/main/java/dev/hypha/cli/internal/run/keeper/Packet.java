@@ -45,20 +45,23 @@ record Packet(Kind kind, int stream, long position, byte[] data) {
         ByteBuffer body = ByteBuffer.allocate(HEADER_BYTES + data.length + Integer.BYTES);
         body.put(code(kind)).putInt(stream).putLong(position).put(data);
         body.putInt(checksum(body.array(), body.position()));
-        out.write('\n');
-        out.write(MARK);
         byte[] bytes = body.array();
-        int written = 0;
-        for (int at = 0; at < bytes.length; at++) {
-            if (bytes[at] == '\n' || bytes[at] == ESCAPE) {
-                out.write(bytes, written, at - written);
-                out.write(ESCAPE);
-                bytes[at] ^= FLIPPED;
-                written = at;
+        byte[] line = new byte[MARK.length + 2 * bytes.length + 2];
+        line[0] = '\n';
+        System.arraycopy(MARK, 0, line, 1, MARK.length);
+        int length = 1 + MARK.length;
+        for (int at = 0; at < bytes.length; ) {
+            int special = ByteSearch.indexOf(bytes, at, bytes.length, (byte) '\n', ESCAPE);
+            System.arraycopy(bytes, at, line, length, special - at);
+            length += special - at;
+            if (special < bytes.length) {
+                line[length++] = ESCAPE;
+                line[length++] = (byte) (bytes[special] ^ FLIPPED);
             }
+            at = special + 1;
         }
-        out.write(bytes, written, bytes.length - written);
-        out.write('\n');
+        line[length++] = '\n';
+        out.write(line, 0, length);
     }
 
     private static byte code(Kind kind) {
@@ -80,8 +83,14 @@ record Packet(Kind kind, int stream, long position, byte[] data) {
     static Optional<Packet> read(byte[] line, int from, int to) {
         byte[] bytes = new byte[to - from];
         int length = 0;
-        for (int at = from + MARK.length; at < to; at++) {
-            bytes[length++] = line[at] == ESCAPE && at + 1 < to ? (byte) (line[++at] ^ FLIPPED) : line[at];
+        for (int at = from + MARK.length; at < to; ) {
+            int escape = ByteSearch.indexOf(line, at, to, ESCAPE, ESCAPE);
+            System.arraycopy(line, at, bytes, length, escape - at);
+            length += escape - at;
+            if (escape + 1 < to) {
+                bytes[length++] = (byte) (line[escape + 1] ^ FLIPPED);
+            }
+            at = escape + 2;
         }
         int end = length - Integer.BYTES;
         ByteBuffer body = ByteBuffer.wrap(bytes);
