@@ -311,6 +311,24 @@ class ReplayCheckTest extends WithWorkers {
     }
 
     @Test
+    void aRequestThatAnAttemptAsksAnewIsNoNewCode() throws Exception {
+        start();
+        scripts.define("id", () -> {
+            Durable own = Durable.current();
+            var _ = own.submit("mail", repeatable("mail"));
+            if (own.patched("refund")) {
+                own.compensate("refund", repeatable("refund"));
+            }
+            return "" + 1 / (TaskContext.current().attempt() - 1);
+        });
+        try (Warnings log = new Warnings()) {
+            var _ = durable.submit("id", repeatable("id").retrying(RetryPolicy.upTo(2)));
+            assertEquals("1", join("id"));
+            assertFalse(log.text().contains("HYP-DUR-028"), log::text);
+        }
+    }
+
+    @Test
     void aMarkerThatHasMovedUpStaysTrue() throws Exception {
         start();
         submitParent("id", () -> step("reserve") + Durable.current().patched("bank") + step("charge") + signal("go"));

@@ -55,6 +55,9 @@ final class HistoryCursor {
     private boolean hasOwnEntries;
     private boolean hasNotedUnasked;
 
+    /// A call without steps and waits asks everything anew in each attempt, so its history may have lost its requests.
+    private boolean asksAnew;
+
     /// What the history knows of an operation.
     enum Known {
         STORED,
@@ -110,6 +113,9 @@ final class HistoryCursor {
         if (!skipsHistory()) {
             check.owe(entries);
         }
+        asksAnew = entries.stream()
+                .map(History.Entry::operation)
+                .noneMatch(each -> each.isWait() || each.kind().equals("step"));
         hasOwnEntries = entries.stream().anyMatch(each -> !each.isDerived() && !each.isAside());
         for (History.Entry each : entries) {
             if (each.operation().isCheckpoint()) {
@@ -222,6 +228,9 @@ final class HistoryCursor {
     /// @return false if changed code has put it before stored ones
     boolean appends(History.Operation operation) throws InterruptedException {
         hasAdded = true;
+        if (asksAnew && operation.kind().equals("request") && isInPast()) {
+            return false;
+        }
         Optional<String> why = check.beforeNew(operation);
         if (why.isPresent()) {
             throw parent.block(why.get());
