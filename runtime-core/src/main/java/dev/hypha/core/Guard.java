@@ -11,8 +11,13 @@ import dev.hypha.security.Authorizer;
 import dev.hypha.security.Authorizer.Decision;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
+import dev.hypha.security.internal.rights.Action;
+import dev.hypha.security.internal.rights.Gate;
+import dev.hypha.security.internal.rights.Need;
 import dev.hypha.spi.RuntimeEvent;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Asks the [Authorizer] whether callers may use functions, and caches its decisions as long as they are valid.
@@ -22,14 +27,31 @@ final class Guard {
     private final int functions;
     private final NodeEvents events;
     private final Authorizer authorizer;
+    private final Gate gate;
 
     /// @param functions the number of functions that the node has
-    Guard(NodeId node, NodeFacts facts, int functions, NodeEvents events, Authorizer authorizer) {
+    Guard(
+            NodeId node,
+            NodeFacts facts,
+            int functions,
+            NodeEvents events,
+            Authorizer authorizer,
+            Supplier<Identity> identity) {
         this.node = node;
         this.facts = facts;
         this.functions = functions;
         this.events = events;
         this.authorizer = authorizer;
+        this.gate = new Gate(
+                authorizer,
+                () -> new Access.Target(node, facts.labels()),
+                identity,
+                (function, rule) -> events.report(self -> new RuntimeEvent.AccessDenied(self, function, rule)));
+    }
+
+    /// Decides the requests that concern more than a function's name.
+    Gate gate() {
+        return gate;
     }
 
     /// Returns why callers may not call a function here, or null if all of them may. This node's own program
@@ -88,8 +110,7 @@ final class Guard {
 
     /// Whether a caller may do something with a function here. A denial is not reported.
     boolean allows(Permission permission, Identity caller, String function) {
-        Access.Target here = new Access.Target(node, facts.labels());
-        return authorizer.decide(new Access(permission, caller, function, here)).allowed();
+        return gate.allows(List.of(caller), Action.read("use", function).needs(Need.of(permission, function)));
     }
 
     private Failure denied(Access access, Decision decision) {

@@ -8,10 +8,13 @@ import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitHost;
+import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
+import dev.hypha.security.internal.rights.Gate;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
@@ -77,6 +80,11 @@ final class LibraryBridge implements NodeBridge {
     }
 
     @Override
+    public Gate gate() {
+        return parts.base().guard().gate();
+    }
+
+    @Override
     public Map<NodeId, PeerInfo> peers() {
         return parts.base().services().peers();
     }
@@ -111,12 +119,20 @@ final class LibraryBridge implements NodeBridge {
 
     @Override
     public <R> JoinHandle<R> spawnOwn(Call<R> call) {
+        return spawnAs(Owner.UNKNOWN, call);
+    }
+
+    @Override
+    public <R> JoinHandle<R> spawnAs(Owner owner, Call<R> call) {
         if (parts.base().status().isClosed()) {
             throw new IllegalStateException(
                     "HYP-RUN-001 the runtime of node " + parts.base().id() + " is closed");
         }
         SpawnedCall<R> spawned = new SpawnedCall<>(
                 call, parts.dispatcher(), parts.dispatcher().open().nextNumber(), null, false);
+        if (!owner.chain().isEmpty()) {
+            spawned.extras().actFor(Callers.of(owner.chain(), owner.chain().getLast()));
+        }
         parts.dispatcher().start(spawned, TimeLimit.NONE);
         return spawned;
     }

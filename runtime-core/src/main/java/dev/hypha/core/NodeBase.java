@@ -16,6 +16,8 @@ import dev.hypha.core.internal.inspection.Listeners;
 import dev.hypha.core.internal.inspection.MeasuredCodec;
 import dev.hypha.core.internal.inspection.NodeEvents;
 import dev.hypha.core.internal.support.Timers;
+import dev.hypha.security.Identity;
+import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.transport.Hello;
@@ -79,7 +81,7 @@ final class NodeBase {
         this.agreements = new Agreements(spec.values(), values);
         this.units = new NodeUnits(this, classPath);
         this.timers = new Timers(identity.id().name());
-        this.guard = new Guard(identity.id(), facts, functions.size(), events, spec.authorizer());
+        this.guard = new Guard(identity.id(), facts, functions.size(), events, spec.authorizer(), this::identity);
         this.services = new NodeServices(this, bridge);
         this.files = new NodeFiles(identity.id(), values, () -> services.find(FileCarrier.SERVICE));
     }
@@ -88,6 +90,10 @@ final class NodeBase {
 
     NodeId id() {
         return spec.identity().id();
+    }
+
+    private Identity identity() {
+        return services.environment().security().self().map(SpiffeId::identity).orElse(Identity.LOCAL);
     }
 
     Hello hello() {

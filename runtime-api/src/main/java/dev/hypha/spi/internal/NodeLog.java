@@ -62,6 +62,16 @@ public final class NodeLog extends FormattingLogger {
         return new NodeLog(LoggerFactory.getLogger(owner));
     }
 
+    /// Returns a logger whose name the manual promises, whichever class writes to it.
+    public static Logger named(String name) {
+        return new NodeLog(LoggerFactory.getLogger(name));
+    }
+
+    /// Makes users' text fit for a line of a log: it cannot begin another line, nor steer a terminal.
+    public static String oneLine(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]", "?");
+    }
+
     /// Runs an action that writes to the log or to a stream beside it, and waits for it as for a line.
     ///
     /// @param writing the action

@@ -3,6 +3,7 @@ package dev.hypha.security.policy;
 import dev.hypha.NodeLabels;
 import dev.hypha.Selector;
 import dev.hypha.security.Access;
+import dev.hypha.security.AccessDetails;
 import dev.hypha.security.Authorizer.Decision;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
@@ -29,6 +30,11 @@ import org.slf4j.LoggerFactory;
 /// @param rules all rules, with different names
 /// @param nodeLabels the restricted labels that the operator gives to nodes, by the identity of the node
 public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLabels) {
+    /// The latest version of policies. It refuses what a policy without a version only warns of.
+    public static final int VERSION = 2;
+
+    static final Glob VERSION_ENTRY = Condition.VERSION.entry(String.valueOf(VERSION));
+
     /// Denies everything.
     public static final Policy NOTHING = new Policy(List.of(), Map.of());
 
@@ -68,16 +74,32 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
     /// @param access the requested access
     /// @return whether it is allowed, and the rule that decided
     public Decision decide(Access access) {
+        return decide(access, AccessDetails.NONE);
+    }
+
+    /// Decides about an access to an object: someone's work, a signal, a step or a path.
+    ///
+    /// @param access the requested access
+    /// @param details what is known of its object
+    /// @return whether it is allowed, and the rule that decided
+    public Decision decide(Access access, AccessDetails details) {
         Decision decided = Decision.NO_RULE;
         for (Rule rule : rules) {
-            if (rule.effect() == Rule.Effect.DENY && rule.appliesTo(access)) {
+            if (rule.effect() == Rule.Effect.DENY && rule.appliesTo(access, details)) {
                 return Decision.deny(rule.name());
             }
-            if (!decided.allowed() && rule.appliesTo(access)) {
+            if (!decided.allowed() && rule.appliesTo(access, details)) {
                 decided = Decision.allow(rule.name());
             }
         }
         return decided;
+    }
+
+    /// The version that the policy was written for.
+    ///
+    /// @return 1 if it names none
+    public int version() {
+        return rules.stream().mapToInt(Rule::version).max().orElse(1);
     }
 
     /// Builds a policy in code.
@@ -85,7 +107,21 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
         private final List<Rule> rules = new ArrayList<>();
         private final Map<Identity, Map<String, String>> nodeLabels = new LinkedHashMap<>();
 
+        private int version = 1;
+
         private Builder() {}
+
+        /// Sets the version, as `version` does in a file.
+        ///
+        /// @param number 1, the default, or [#VERSION]
+        /// @return this
+        public Builder version(int number) {
+            if (number < 1 || number > VERSION) {
+                throw new IllegalArgumentException("the version of a policy must be 1 or 2, was " + number);
+            }
+            version = number;
+            return this;
+        }
 
         /// Adds a rule that allows access.
         ///
@@ -143,7 +179,8 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
             if (!problems.isEmpty()) {
                 throw new PolicyException(problems);
             }
-            return new Policy(rules, nodeLabels);
+            return new Policy(
+                    version == 1 ? rules : rules.stream().map(Rule::versioned).toList(), nodeLabels);
         }
     }
 
@@ -152,6 +189,7 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
         private final List<Glob> principals = new ArrayList<>();
         private final Set<Permission> permissions = new HashSet<>();
         private final List<Glob> functions = new ArrayList<>();
+        private final List<Glob> conditions = new ArrayList<>();
         private Selector nodes = Selector.ALL;
 
         private Scope() {}
@@ -171,6 +209,46 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
         /// @return this
         public Scope functions(String... patterns) {
             Stream.of(patterns).map(Glob::new).forEach(functions::add);
+            return this;
+        }
+
+        /// Narrows the rule to the work of some owners.
+        ///
+        /// @param patterns patterns for identities, or `self` for the caller's own work
+        /// @return this
+        public Scope owners(String... patterns) {
+            return narrow(Condition.OWNERS, patterns);
+        }
+
+        /// Makes it a rule about signals and messages to durable calls of its functions, and not about calling these.
+        ///
+        /// @param patterns patterns for the names of signals and the topics of messages
+        /// @return this
+        public Scope signals(String... patterns) {
+            return narrow(Condition.SIGNALS, patterns);
+        }
+
+        /// Narrows the rule to calls that are steps or compensations of some workflows.
+        ///
+        /// @param patterns patterns for the functions of the workflows
+        /// @return this
+        public Scope onlyAsStepOf(String... patterns) {
+            return narrow(Condition.STEP_OF, patterns);
+        }
+
+        /// Makes it a rule about the paths that jobs read and write. It needs no functions.
+        ///
+        /// @param patterns absolute paths, URLs of buckets, or patterns for them; each includes all below it
+        /// @return this
+        public Scope paths(String... patterns) {
+            return narrow(Condition.PATHS, patterns);
+        }
+
+        private Scope narrow(Condition condition, String... patterns) {
+            if (patterns.length == 0) {
+                throw new IllegalArgumentException("'" + condition.key() + "' must have a pattern");
+            }
+            Stream.of(patterns).map(condition::entry).forEach(conditions::add);
             return this;
         }
 
@@ -199,7 +277,7 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
                     effect,
                     principals,
                     permissions.isEmpty() ? Set.of(Permission.CALL) : permissions,
-                    functions,
+                    Stream.concat(functions.stream(), conditions.stream()).toList(),
                     nodes);
         }
     }

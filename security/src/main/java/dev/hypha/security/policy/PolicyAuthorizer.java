@@ -57,6 +57,13 @@ public final class PolicyAuthorizer implements Authorizer {
         return state.policy;
     }
 
+    /// What happens if the policy denies access.
+    ///
+    /// @return the mode that it was created with
+    public Mode mode() {
+        return mode;
+    }
+
     @Override
     public Decision decide(Access access) {
         Decision decision = state.policy.decide(access);

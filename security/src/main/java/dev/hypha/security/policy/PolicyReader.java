@@ -16,14 +16,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Creates a [Policy] from a YAML text, and collects all problems.
 final class PolicyReader {
     private static final String RULES = "rules";
     private static final String NODES = "nodes";
-    private static final Set<String> RULE_KEYS =
-            Set.of("name", "effect", "principals", "permissions", "functions", "node-labels");
+    private static final Set<String> RULE_KEYS = Set.of(
+            "name",
+            "effect",
+            "principals",
+            "permissions",
+            "functions",
+            "node-labels",
+            Condition.OWNERS.key(),
+            Condition.SIGNALS.key(),
+            Condition.STEP_OF.key(),
+            Condition.PATHS.key());
+    private static final String FUNCTION_FORMS = "the name of a function, or a pattern such as shop.Orders.*";
     private static final String PRINCIPAL_FORMS =
             "an identity such as spiffe://shop/node/worker-1, a pattern such as" + " spiffe://shop/node/*, or *";
 
@@ -47,7 +58,10 @@ final class PolicyReader {
     }
 
     private Policy read(Map<String, YamlTree.Entry> root) {
-        tree.refuseOthers(root, Set.of(RULES, NODES));
+        tree.refuseOthers(root, Set.of(Condition.VERSION.key(), RULES, NODES));
+        boolean hasVersion = Optional.ofNullable(root.get(Condition.VERSION.key()))
+                .filter(this::isLatestVersion)
+                .isPresent();
         Map<Identity, Map<String, String>> nodes = new LinkedHashMap<>();
         YamlTree.@Nullable Entry rulesEntry = root.get(RULES);
         if (rulesEntry != null) {
@@ -60,7 +74,18 @@ final class PolicyReader {
         List<Rule> valid = List.copyOf(rules.keySet());
         PolicyReview review = new PolicyReview(valid, nodes);
         rules.forEach((rule, fields) -> review.of(rule).forEach(finding -> report(finding, fields)));
-        return tree.isGood() ? new Policy(valid, nodes) : Policy.NOTHING;
+        List<Rule> versioned = hasVersion ? valid.stream().map(Rule::versioned).toList() : valid;
+        return tree.isGood() ? new Policy(versioned, nodes) : Policy.NOTHING;
+    }
+
+    private boolean isLatestVersion(YamlTree.Entry entry) {
+        String version = tree.text(entry).orElse("1");
+        boolean isLatest = version.equals(String.valueOf(Policy.VERSION));
+        if (!isLatest && !version.equals("1")) {
+            tree.problem(
+                    entry, "must be 1 or 2, was '" + version + "'; a later version needs a later release of Hypha");
+        }
+        return isLatest;
     }
 
     private void report(PolicyReview.Finding finding, Map<String, YamlTree.Entry> fields) {
@@ -101,10 +126,11 @@ final class PolicyReader {
         Set<Permission> permissions = new HashSet<>(Optional.ofNullable(fields.get("permissions"))
                 .map(field -> list(field, "one of " + words(), PolicyReader::permission))
                 .orElse(List.of(Permission.CALL)));
-        List<Glob> functions = Optional.ofNullable(fields.get("functions"))
-                .map(field -> list(field, "the name of a function, or a pattern such as shop.Orders.*", Glob::new))
-                .orElse(List.of());
+        List<Glob> functions = new ArrayList<>(Optional.ofNullable(fields.get("functions"))
+                .map(field -> list(field, FUNCTION_FORMS, Glob::new))
+                .orElse(List.of()));
         checkFunctions(entry, fields, permissions);
+        functions.addAll(conditions(fields, permissions));
         Selector nodes = Optional.ofNullable(fields.get("node-labels"))
                 .flatMap(this::selector)
                 .orElse(Selector.ALL);
@@ -117,11 +143,37 @@ final class PolicyReader {
     private void checkFunctions(YamlTree.Entry entry, Map<String, YamlTree.Entry> fields, Set<Permission> permissions) {
         boolean aboutFunctions = permissions.stream().anyMatch(Rule::isAboutFunctions);
         YamlTree.@Nullable Entry functions = fields.get("functions");
-        if (aboutFunctions && functions == null) {
+        if (aboutFunctions && functions == null && !fields.containsKey(Condition.PATHS.key())) {
             tree.problem(entry, "has no 'functions'; say which may be called, \"*\" for all");
-        } else if (!aboutFunctions && functions != null && !permissions.isEmpty()) {
-            tree.problem(functions, "has no effect for permissions other than call and cancel; remove it");
+        } else if (functions != null && permissions.equals(Set.of(Permission.DRAIN))) {
+            tree.problem(functions, "has no effect for the permission drain; remove it");
         }
+    }
+
+    private List<Glob> conditions(Map<String, YamlTree.Entry> fields, Set<Permission> permissions) {
+        List<Glob> entries = new ArrayList<>();
+        YamlTree.@Nullable Entry owners = fields.get(Condition.OWNERS.key());
+        if (owners != null) {
+            entries.addAll(list(
+                    owners,
+                    "self, or " + PRINCIPAL_FORMS,
+                    text -> Condition.OWNERS.entry(
+                            text.equals(Condition.SELF) ? text : principal(text).text())));
+        }
+
+        List<Condition> kinds = Stream.of(Condition.SIGNALS, Condition.STEP_OF, Condition.PATHS)
+                .filter(each -> fields.containsKey(each.key()))
+                .toList();
+        for (Condition each : kinds) {
+            YamlTree.Entry field = Objects.requireNonNull(fields.get(each.key()));
+            entries.addAll(list(field, "a name, or a pattern with *", each::entry));
+            if (each != kinds.getFirst()) {
+                tree.problem(field, "cannot stand beside '" + kinds.getFirst().key() + "'; give it a rule of its own");
+            } else if (!permissions.isEmpty() && !permissions.equals(Set.of(Permission.CALL))) {
+                tree.problem(field, "goes only with the permission call; give the other permissions another rule");
+            }
+        }
+        return entries;
     }
 
     private Optional<YamlTree.Entry> required(YamlTree.Entry entry, Map<String, YamlTree.Entry> fields, String key) {

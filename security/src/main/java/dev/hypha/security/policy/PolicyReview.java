@@ -42,8 +42,15 @@ final class PolicyReview {
         found.addAll(ofList(
                 rule,
                 "functions",
-                rule.functions(),
+                Condition.functionsIn(rule.functions()),
                 each -> FunctionPatterns.flaw(each).or(() -> FunctionPatterns.ofOperation(each, rule))));
+        found.addAll(ofCondition(
+                rule,
+                Condition.OWNERS,
+                each -> each.text().equals(Condition.SELF) ? Optional.empty() : PrincipalPatterns.flaw(each)));
+        found.addAll(ofCondition(rule, Condition.STEP_OF, FunctionPatterns::flaw));
+        found.addAll(ofCondition(rule, Condition.SIGNALS, PolicyReview::ofSignal));
+        found.addAll(ofCondition(rule, Condition.PATHS, PolicyReview::ofPath));
         List<Requirement> selector = rule.nodes().requirements();
         selector.stream()
                 .flatMap(each -> contradiction(each, selector).stream())
@@ -57,6 +64,26 @@ final class PolicyReview {
                         "is '" + rule.nodes() + "', " + flaw.what(),
                         flaw.opensAccess(rule.effect()))));
         return found;
+    }
+
+    private static List<Finding> ofCondition(Rule rule, Condition condition, Function<Glob, Optional<Flaw>> check) {
+        return ofList(rule, condition.key(), condition.valuesIn(rule.functions()), check);
+    }
+
+    private static Optional<Flaw> ofSignal(Glob pattern) {
+        return pattern.text().startsWith("!") ? Optional.of(Flaw.NEGATED) : Optional.empty();
+    }
+
+    private static Optional<Flaw> ofPath(Glob pattern) {
+        String text = pattern.text();
+        if (text.startsWith("!")) {
+            return Optional.of(Flaw.NEGATED);
+        } else if (!text.matches("(?s)(\\*|/|\\p{Alnum}+:/).*")) {
+            return Optional.of(Flaw.useless("a path must be absolute, as /data/orders and s3://shop/orders are"));
+        }
+        return text.matches("(?s).*/\\.\\.?(/.*)?")
+                ? Optional.of(Flaw.useless("paths are compared without . and ..; write the folder's own path"))
+                : Optional.empty();
     }
 
     private static List<Finding> ofList(

@@ -2,9 +2,11 @@ package dev.hypha.security.policy;
 
 import dev.hypha.Selector;
 import dev.hypha.security.Access;
+import dev.hypha.security.AccessDetails;
 import dev.hypha.security.Permission;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// One rule of a [Policy]. It applies to an access if its permissions include the requested one, one of its
 /// principals and one of its functions match, and its selector matches the node's labels.
@@ -13,8 +15,9 @@ import java.util.Set;
 /// @param effect whether it allows or denies access
 /// @param principals the identities to which it applies, as patterns
 /// @param permissions the permissions to which it applies
-/// @param functions the functions to which it applies; used only for the permissions [Permission#CALL] and
-///     [Permission#CANCEL]
+/// @param functions the functions to which it applies; for [Permission#READ_STATE] and [Permission#ADMINISTER] none
+///     means all. Entries in parentheses, such as `(signals approval)`, are the further fields of [Policy.Scope], and
+///     the policy's version
 /// @param nodes the nodes to which it applies, by their labels
 public record Rule(
         String name,
@@ -23,6 +26,9 @@ public record Rule(
         Set<Permission> permissions,
         List<Glob> functions,
         Selector nodes) {
+    /// The functions by which operators ask a node about all of its work.
+    private static final String OWN_FUNCTIONS = "dev.hypha.";
+
     /// The effect of a rule.
     public enum Effect {
         /// The access is allowed unless another rule denies it.
@@ -42,12 +48,14 @@ public record Rule(
         if (principals.isEmpty() || permissions.isEmpty()) {
             throw new IllegalArgumentException("rule '" + name + "' must have principals and permissions");
         }
-        boolean aboutFunctions = permissions.stream().anyMatch(Rule::isAboutFunctions);
-        if (aboutFunctions && functions.isEmpty()) {
+        boolean hasFunctions = !Condition.functionsIn(functions).isEmpty();
+        if (!hasFunctions
+                && permissions.stream().anyMatch(Rule::isAboutFunctions)
+                && Condition.PATHS.valuesIn(functions).isEmpty()) {
             throw new IllegalArgumentException(
                     "rule '" + name + "' is about calls and must have functions; '*' matches all");
         }
-        if (!aboutFunctions && !functions.isEmpty()) {
+        if (hasFunctions && permissions.equals(Set.of(Permission.DRAIN))) {
             throw new IllegalArgumentException("rule '" + name + "' is not about calls and must not have functions");
         }
     }
@@ -65,22 +73,53 @@ public record Rule(
     /// @param access the requested access
     /// @return true if it applies
     public boolean appliesTo(Access access) {
+        return appliesTo(access, AccessDetails.NONE);
+    }
+
+    boolean appliesTo(Access access, AccessDetails details) {
         return permissions.contains(access.permission())
                 && matchesAny(principals, access.caller().uri())
-                && (!isAboutFunctions(access.permission()) || concerns(access.function()))
-                && nodes.matches(access.target().labels());
+                && concerns(access)
+                && nodes.matches(access.target().labels())
+                && Condition.allHold(this, access, details);
+    }
+
+    /// The version of the policy that the rule was written for.
+    int version() {
+        return functions.contains(Policy.VERSION_ENTRY) ? Policy.VERSION : 1;
+    }
+
+    /// The same rule in a policy of [Policy#VERSION].
+    Rule versioned() {
+        List<Glob> entries = Stream.concat(functions.stream(), Stream.of(Policy.VERSION_ENTRY))
+                .toList();
+        return new Rule(name, effect, principals, permissions, entries, nodes);
+    }
+
+    private boolean concerns(Access access) {
+        List<Glob> patterns = Condition.functionsIn(functions);
+        String function = access.function();
+        if (patterns.isEmpty() || access.permission() == Permission.DRAIN) {
+            return true;
+        } else if (isAboutFunctions(access.permission())) {
+            return concerns(patterns, function);
+        }
+        // Without a version, the functions of a rule that also has call or cancel belong to these alone.
+        boolean isNarrowed = version() > 1 || permissions.stream().noneMatch(Rule::isAboutFunctions);
+        boolean isAboutAll = function.equals(Access.SOME_FUNCTION) || function.startsWith(OWN_FUNCTIONS);
+        return !isNarrowed || matchesAny(patterns, function) || (effect == Effect.DENY && isAboutAll);
     }
 
     /// Whether the rule applies to a function. For [Access#SOME_FUNCTION], a rule that allows one function
     /// applies, but a rule that denies one does not.
-    private boolean concerns(String function) {
+    private boolean concerns(List<Glob> patterns, String function) {
         if (effect == Effect.ALLOW && function.startsWith(Access.TABLE_PREFIX)) {
-            return functions.contains(new Glob(function));
+            return patterns.contains(new Glob(function));
         }
-        return function.equals(Access.SOME_FUNCTION) ? effect == Effect.ALLOW : matchesAny(functions, function);
+        return function.equals(Access.SOME_FUNCTION) ? effect == Effect.ALLOW : matchesAny(patterns, function);
     }
 
-    private static boolean matchesAny(List<Glob> patterns, String name) {
+    static boolean matchesAny(List<Glob> patterns, String name) {
         for (int i = 0; i < patterns.size(); i++) { // no iterator
             if (patterns.get(i).matches(name)) {
                 return true;

@@ -8,9 +8,9 @@ public final class StarterPolicy {
     /// The policy as an object.
     ///
     /// @param cluster the cluster's name, as in the certificates
-    /// @return the same policy as in [#text]
+    /// @return the rules of [#text], without a version: programs that call this keep the rights that they had
     public static Policy of(String cluster) {
-        return PolicyReader.read("starter", text(cluster), _ -> {});
+        return PolicyReader.read("starter", text(cluster).replace("\nversion: 2\n", "\n"), _ -> {});
     }
 
     /// The policy as a file with comments.
@@ -23,14 +23,18 @@ public final class StarterPolicy {
                 # configuration) and follows its changes; give all nodes the same one.
                 #
                 # What it allows:
-                #   - every node and every client of the cluster may call every function, on every node;
+                #   - every node and every client of the cluster may call every function on every node, and send every
+                #     signal; it may pause, replace and cancel the work that it has submitted itself;
                 #   - every node may read what other nodes know of the cluster;
-                #   - the client 'operator' may read that too, drain nodes, cancel all calls, and administer.
+                #   - the client 'operator' may read that too, drain nodes, cancel everyone's work, and administer;
+                #   - only the jobs of nodes and of 'operator' may use files.
                 # Everything else is denied. Rules that deny override rules that allow, in any order.
                 #
                 #   hypha policy check FILE         finds errors in this file
                 #   hypha policy test --help        shows how to ask for a decision
                 #   security.policy-mode: audit     logs what the policy would deny, and allows it, to try out a change
+
+                version: 2
 
                 rules:
                   # Calls from node to node: tasks that spawn others. A call is made on behalf of everyone in its chain, so a
@@ -47,6 +51,20 @@ public final class StarterPolicy {
                     effect: allow
                     principals: ["spiffe://%1$s/client/*"]
                     functions: ["*"]
+
+                  # Signals and messages to durable calls. Name the signals where one of them is an approval.
+                  - name: members-send-signals
+                    effect: allow
+                    principals: ["spiffe://%1$s/node/*", "spiffe://%1$s/client/*"]
+                    functions: ["*"]
+                    signals: ["*"]
+
+                  # The files that graph and stream jobs read and write. Give each other client a rule with its folders, as in
+                  #   paths: ["/data/orders", "s3://shop/orders"]
+                  - name: operators-use-files
+                    effect: allow
+                    principals: ["spiffe://%1$s/node/*", "spiffe://%1$s/client/operator"]
+                    paths: ["*"]
 
                   - name: nodes-read-state
                     effect: allow

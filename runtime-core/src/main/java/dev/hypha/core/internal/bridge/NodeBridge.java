@@ -8,6 +8,8 @@ import dev.hypha.NodeInfo;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
+import dev.hypha.security.internal.rights.Gate;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
@@ -60,6 +62,9 @@ public interface NodeBridge {
     /// @return the message of the denial, or empty if the access is allowed
     Optional<String> denial(Permission permission, Identity caller, String function);
 
+    /// Decides requests about stored work, and records them.
+    Gate gate();
+
     /// A snapshot of the connected nodes and clients that can exchange messages.
     Map<NodeId, PeerInfo> peers();
 
@@ -88,6 +93,9 @@ public interface NodeBridge {
     ///
     /// @throws IllegalStateException if the node is closed
     <R> JoinHandle<R> spawnOwn(Call<R> call);
+
+    /// Spawns a call of stored work. It needs the rights of the work's owner too, and is otherwise like [#spawnOwn].
+    <R> JoinHandle<R> spawnAs(Owner owner, Call<R> call);
 
     /// Runs calls that a library has stored.
     CallHost calls();

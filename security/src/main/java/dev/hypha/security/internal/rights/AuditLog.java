@@ -1,0 +1,55 @@
+package dev.hypha.security.internal.rights;
+
+import dev.hypha.security.Identity;
+import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.OnceLog;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+
+/// Writes the record of requests: who has asked for what, and the answer.
+final class AuditLog {
+    private static final Logger LOG = NodeLog.named("dev.hypha.audit");
+
+    private final OnceLog warnings = new OnceLog(Gate.class);
+
+    void allowed(List<Identity> callers, Action action) {
+        if (action.kind() == Action.Kind.CHANGE) {
+            LOG.info("{}: allowed", request(callers, action));
+        } else if (LOG.isDebugEnabled()) {
+            LOG.debug("{}: allowed", request(callers, action));
+        }
+    }
+
+    void passedOn(List<Identity> callers, Action action) {
+        LOG.info("{}: decided by the rights of the console alone", request(callers, action));
+    }
+
+    void refused(List<Identity> callers, Action action, Denial denial) {
+        LOG.warn("HYP-AUTH-001 {}: refused; {}", request(callers, action), NodeLog.oneLine(denial.message()));
+    }
+
+    void wouldRefuse(List<Identity> callers, Action action, Denial denial) {
+        LOG.warn(
+                "HYP-AUTH-001 {}: would be refused without the audit mode; {}",
+                request(callers, action),
+                NodeLog.oneLine(denial.message()));
+    }
+
+    /// Warns, once for each missing rule, of what only the lack of a version allows.
+    void warn(Denial denial) {
+        warnings.warn(
+                denial.rule(),
+                NodeLog.oneLine("HYP-AUTH-009 a policy with 'version: 2' would refuse this: " + denial.message()
+                        + ". If it is meant, add the rule " + denial.rule()));
+    }
+
+    private static String request(List<Identity> callers, Action action) {
+        String through = callers.stream().skip(1).map(Identity::uri).collect(Collectors.joining(", "));
+        Owner owner = action.owner();
+        return NodeLog.oneLine(callers.getFirst()
+                + (through.isEmpty() ? "" : " (through " + through + ")")
+                + " asks to " + action.verb() + " " + action.object()
+                + (owner.includes(callers.getFirst()) ? "" : " of " + owner.name()));
+    }
+}

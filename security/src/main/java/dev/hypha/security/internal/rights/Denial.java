@@ -1,0 +1,39 @@
+package dev.hypha.security.internal.rights;
+
+import dev.hypha.security.Access;
+import dev.hypha.security.AccessDetails;
+import dev.hypha.security.Authorizer.Decision;
+
+/// A right that a caller lacks.
+record Denial(Access access, AccessDetails details, Decision decision) {
+    static Denial ofOthersWork(Access access, Need.Choice choice, Owner owner) {
+        return new Denial(
+                access, choice.details().ownedBy(owner.chain()), new Decision(false, "", "only its owner may"));
+    }
+
+    /// Whether a rule denies it, as opposed to none allowing it.
+    boolean isByRule() {
+        return !decision.rule().isEmpty();
+    }
+
+    String message() {
+        return access.caller() + " may not " + details.wish(access) + ", " + decision.because();
+    }
+
+    /// The rule of a policy file that grants the right.
+    String rule() {
+        String function = access.function().equals(Access.SOME_FUNCTION) ? "*" : access.function();
+        String scope = details.path()
+                .map(path -> "paths: " + list(path))
+                .orElseGet(() -> "permissions: [" + access.permission().text() + "], functions: " + list(function)
+                        + details.signal().map(it -> ", signals: " + list(it)).orElse("")
+                        + details.workflow()
+                                .map(it -> ", only-as-step-of: " + list(it))
+                                .orElse(""));
+        return "{name: NAME, effect: allow, principals: " + list(access.caller().uri()) + ", " + scope + "}";
+    }
+
+    private static String list(String value) {
+        return "['" + value.replace("'", "''") + "']";
+    }
+}

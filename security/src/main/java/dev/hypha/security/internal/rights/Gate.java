@@ -1,0 +1,142 @@
+package dev.hypha.security.internal.rights;
+
+import dev.hypha.security.Access;
+import dev.hypha.security.AccessDetails;
+import dev.hypha.security.Authorizer;
+import dev.hypha.security.Authorizer.Decision;
+import dev.hypha.security.Identity;
+import dev.hypha.security.policy.Policy;
+import dev.hypha.security.policy.PolicyAuthorizer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Decides the [Action]s on one node, and writes their record. Thread safe.
+///
+/// Callers are a chain, of which each identity must have each right. The empty chain is the node's own program, which
+/// may do everything.
+public final class Gate {
+    private final Authorizer authorizer;
+    private final Supplier<Access.Target> here;
+    private final Supplier<Identity> self;
+    private final BiConsumer<String, String> onRefusal;
+    private final AuditLog log = new AuditLog();
+
+    /// Creates the gate of a node.
+    ///
+    /// @param self the identity that the node's peers see
+    /// @param onRefusal receives the function and the rule of each refusal
+    public Gate(
+            Authorizer authorizer,
+            Supplier<Access.Target> here,
+            Supplier<Identity> self,
+            BiConsumer<String, String> onRefusal) {
+        this.authorizer = authorizer;
+        this.here = here;
+        this.self = self;
+        this.onRefusal = onRefusal;
+    }
+
+    /// The owner of the work that some callers submit: the node, if it is its own program.
+    public Owner ownerOf(List<Identity> callers) {
+        return new Owner(callers.isEmpty() ? List.of(self.get()) : callers);
+    }
+
+    /// Decides a request, and records it.
+    ///
+    /// @return the message of the refusal, without a code; empty if the request is allowed
+    public Optional<String> admit(List<Identity> callers, Action action) {
+        for (Identity caller : callers) {
+            for (Need need : action.needs()) {
+                @Nullable Denial denial = denial(caller, action.owner(), need, true);
+                if (denial != null && isAuditMode()) {
+                    log.wouldRefuse(callers, action, denial);
+                } else if (denial != null) {
+                    log.refused(callers, action, denial);
+                    onRefusal.accept(
+                            denial.access().function(), denial.decision().rule());
+                    return Optional.of(denial.message());
+                }
+            }
+        }
+        // a program without a policy that changes its own work has nobody to account to
+        if (action.kind() != Action.Kind.READ && (!callers.isEmpty() || authorizer != Authorizer.ALLOW_ALL)) {
+            log.allowed(ownerOf(callers).chain(), action);
+        }
+        return Optional.empty();
+    }
+
+    /// Whether [#admit] would allow a request. Nothing is recorded, so lists can leave out rows by it.
+    public boolean allows(List<Identity> callers, Action action) {
+        return isAuditMode()
+                || callers.stream()
+                        .allMatch(caller -> action.needs().stream()
+                                .allMatch(need -> denial(caller, action.owner(), need, false) == null));
+    }
+
+    /// The callers of a request that the console makes for a user: the user, and then the console's own chain.
+    ///
+    /// Earlier releases asked only the console's policy about its users. So where the node's policy has no version,
+    /// and no rule for the user, the request is recorded with the user, and goes on as the console's alone.
+    public List<Identity> behind(Identity user, List<Identity> console, Action action) {
+        List<Identity> all =
+                Stream.concat(Stream.of(user), console.stream()).distinct().toList();
+        for (Need need : action.needs()) {
+            @Nullable Denial denial = denial(user, action.owner(), need, false);
+            if (denial != null && isExcused(denial) && !console.contains(user)) {
+                log.warn(denial);
+                if (action.kind() != Action.Kind.READ) {
+                    log.passedOn(all, action);
+                }
+                return console;
+            }
+        }
+        return all;
+    }
+
+    /// @param warns whether a right that only a policy with a version would require is logged
+    private @Nullable Denial denial(Identity caller, Owner owner, Need need, boolean warns) {
+        @Nullable Denial denial = null;
+        for (Need.Choice choice : need.choices()) {
+            if (choice.onlyForOwner() && !owner.includes(caller)) {
+                denial = denial == null ? Denial.ofOthersWork(access(caller, choice), choice, owner) : denial;
+                continue;
+            }
+            Access access = access(caller, choice);
+            AccessDetails details = choice.details().ownedBy(owner.chain());
+            Decision decision = authorizer instanceof PolicyAuthorizer it
+                    ? it.policy().decide(access, details)
+                    : authorizer.decide(access);
+            if (decision.allowed()) {
+                return null;
+            } else if (denial == null || !denial.isByRule()) {
+                denial = new Denial(access, details, decision);
+            }
+        }
+        if (denial == null || need.former().isEmpty() || !isExcused(denial)) {
+            return denial;
+        }
+        @Nullable Denial before = denial(caller, owner, need.former().orElseThrow(), warns);
+        if (before == null && warns && authorizer instanceof PolicyAuthorizer) {
+            log.warn(denial);
+        }
+        return before;
+    }
+
+    private Access access(Identity caller, Need.Choice choice) {
+        return new Access(choice.permission(), caller, choice.function(), here.get());
+    }
+
+    /// A program's own authorizer has no version, and may name a rule for all that it does not know.
+    private boolean isExcused(Denial denial) {
+        return !(authorizer instanceof PolicyAuthorizer it)
+                || (it.policy().version() < Policy.VERSION && !denial.isByRule());
+    }
+
+    private boolean isAuditMode() {
+        return authorizer instanceof PolicyAuthorizer it && it.mode() == PolicyAuthorizer.Mode.AUDIT;
+    }
+}
