@@ -1,4 +1,5 @@
-# Who may do what; see docs/security.md. Changes need no restart.
+# Who may do what; see docs/security.md and docs/teams.md. Changes need no restart.
+version: 2
 rules:
   - name: nodes
     effect: allow
@@ -11,3 +12,12 @@ rules:
     principals: ["spiffe://hypha/client/operator"]
     permissions: [call, read-state, drain, cancel, administer]
     functions: ["*"]
+  - name: signals
+    effect: allow
+    principals: ["spiffe://hypha/node/*", "spiffe://hypha/client/operator"]
+    functions: ["*"]
+    signals: ["*"]
+  - name: files-of-jobs
+    effect: allow
+    principals: ["spiffe://hypha/node/*", "spiffe://hypha/client/operator"]
+    paths: ["*"]

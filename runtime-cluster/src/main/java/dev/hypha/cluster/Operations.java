@@ -4,6 +4,7 @@ import dev.hypha.ClusterNode;
 import dev.hypha.DrainReport;
 import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
+import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.Avoidance;
@@ -31,11 +32,17 @@ import dev.hypha.core.TaskReport;
 import dev.hypha.core.TaskSearch;
 import dev.hypha.core.TaskStack;
 import dev.hypha.core.TimelineQuery;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.security.Identity;
+import dev.hypha.security.internal.rights.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The functions with which operators inspect and control a node from any other node. They are ordinary functions,
@@ -58,6 +65,7 @@ final class Operations {
     /// @return how its calls ended
     @DistributedFunction(name = "dev.hypha.cluster.drain")
     DrainReport drain(Duration within) {
+        record("drain", thisNode());
         return started().drainFromInside(within);
     }
 
@@ -67,12 +75,14 @@ final class Operations {
     /// @return its labels and taints after the change
     @DistributedFunction(name = "dev.hypha.cluster.change", idempotent = true)
     NodeFacts change(NodeChange change) {
+        record("change", thisNode() + " by " + describe(change));
         return started().change(change);
     }
 
     /// Declares another node dead in this node's view, and returns whether it was present.
     @DistributedFunction(name = "dev.hypha.cluster.declare-gone", idempotent = true)
     boolean declareGone(NodeId other) {
+        record("declare gone", "the node " + other);
         return started().declareGone(other);
     }
 
@@ -288,6 +298,30 @@ final class Operations {
         if (operated != null) {
             Thread.startVirtualThread(operated::close);
         }
+    }
+
+    /// The call has been admitted with the permission that its function is declared with, so it needs no other.
+    private void record(String verb, String object) {
+        List<Identity> callers = TaskContext.current().callerIdentities().stream()
+                .map(Identity::new)
+                .toList();
+        var _ = NodeBridge.of(started()).gate().admit(callers, Action.change(verb, object));
+    }
+
+    private String thisNode() {
+        return "the node " + started().self().id();
+    }
+
+    /// In the words of `hypha node label` and `taint`.
+    private static String describe(NodeChange change) {
+        return Stream.of(
+                        change.labels().entrySet().stream().map(each -> "label " + each),
+                        change.labelsDropped().stream().map(each -> "label " + each + "-"),
+                        change.taints().stream().map(each -> "taint " + each),
+                        change.taintsDropped().stream().map(each -> "taint " + each + "-"))
+                .flatMap(Function.identity())
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     private ClusterRuntime started() {

@@ -3,7 +3,12 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.callee.CallRefusedException;
+import dev.hypha.core.internal.caller.ClosureCallers;
+import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.security.Permission;
+import dev.hypha.security.internal.rights.Action;
+import dev.hypha.security.internal.rights.Gate;
+import dev.hypha.security.internal.rights.Need;
 import dev.hypha.spi.FunctionDescriptor;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -448,7 +453,8 @@ public final class Inspection {
     public boolean cancel(TaskId id) {
         Optional<Execution> execution = find(id);
         if (execution.isPresent()) {
-            checkMayCancel(execution.get().function().name());
+            checkMayCancel(
+                    id, execution.get().function().name(), execution.get().callers());
             execution.get().cancel();
             return true;
         }
@@ -457,19 +463,19 @@ public final class Inspection {
                 .findFirst()
                 .map(each -> each);
         placing.ifPresent(each -> {
-            checkMayCancel(each.call().function().name());
+            checkMayCancel(id, each.call().function().name(), each.callers());
             each.cancel();
         });
         return placing.isPresent();
     }
 
-    private void checkMayCancel(String function) {
-        @Nullable Execution asking = Execution.currentOrNull();
-        @Nullable
-        Failure denied =
-                asking == null ? null : parts.base().guard().refusal(Permission.CANCEL, asking.callers(), function);
-        if (denied != null) {
-            throw new CallRefusedException(denied);
-        }
+    private void checkMayCancel(TaskId id, String function, Callers owner) {
+        Gate gate = parts.base().guard().gate();
+        Action action = Action.change("cancel", "the task " + id + " (" + function + ")")
+                .of(gate.ownerOf(owner.identities()))
+                .needs(Need.of(Permission.CANCEL, function));
+        gate.admit(ClosureCallers.current().identities(), action).ifPresent(why -> {
+            throw new CallRefusedException(new Failure.Denied(parts.base().id(), why));
+        });
     }
 }

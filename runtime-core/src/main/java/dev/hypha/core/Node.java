@@ -10,6 +10,7 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.Taint;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.caller.ClosureCallers;
 import dev.hypha.core.internal.caller.Handle;
 import dev.hypha.core.internal.caller.Scope;
 import dev.hypha.core.internal.caller.ScopeWindow;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -264,6 +266,11 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         @Nullable Listeners listeners = base.events().listeners();
         SpawnedCall<R> spawned =
                 new SpawnedCall<>(base.units().routed(call), parts.dispatcher(), number, parent, detached);
+        Callers kept = parent == null ? ClosureCallers.kept() : Callers.NONE;
+        if (!kept.isNone()
+                && base.guard().gate().binds(kept.identities(), call.function().name())) {
+            spawned.extras().actFor(kept);
+        }
         if (listeners != null) {
             spawned.observer = new SpawnObserver(listeners.spawned(spawned));
         }
@@ -304,8 +311,9 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
             throw new IllegalStateException("HYP-RUN-001 the runtime of node " + id() + " is closed");
         }
         executors.removeIf(ExecutorService::isTerminated);
-        ExecutorService executor = Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("hypha-closure-", 0).factory());
+        ThreadFactory threads = Thread.ofVirtual().name("hypha-closure-", 0).factory();
+        ExecutorService executor =
+                Executors.newThreadPerTaskExecutor(task -> threads.newThread(ClosureCallers.keeping(task)));
         executors.add(executor);
         return executor;
     }

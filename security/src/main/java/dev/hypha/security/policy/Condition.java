@@ -76,7 +76,21 @@ enum Condition {
         return (owners.isEmpty() || hasOwner(owners, access, details.owner(), denies))
                 && (workflows.isEmpty() || matches(workflows, details.workflow()))
                 && covers(SIGNALS.valuesIn(entries), details.signal(), denies)
-                && covers(folders, path, denies);
+                && (covers(folders, path, denies) || (denies && isAbove(path, folders)));
+    }
+
+    /// A job that reads a folder reads all that is below it.
+    private static boolean isAbove(Optional<String> path, List<Glob> patterns) {
+        return path.isPresent() && patterns.stream().anyMatch(pattern -> isAbove(path.get(), pattern.text()));
+    }
+
+    private static boolean isAbove(String folder, String pattern) {
+        for (int end = pattern.indexOf('/'); end >= 0; end = pattern.indexOf('/', end + 1)) {
+            if (new Glob(pattern.substring(0, end + 1)).matches(folder)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Only a rule that lists signals or paths allows one. A rule that denies a function denies these with it.

@@ -4,6 +4,7 @@ import dev.hypha.NodeId;
 import dev.hypha.cli.internal.support.Subcommand;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.security.Access;
+import dev.hypha.security.AccessDetails;
 import dev.hypha.security.Authorizer.Decision;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,9 +51,32 @@ final class PolicyTestCommand extends Subcommand {
     @Option(
             names = "--function",
             paramLabel = "NAME",
-            required = true,
-            description = "The function, such as shop.Orders.total.")
-    private String function = "";
+            description = "The function, such as shop.Orders.total. Required unless there is --path.")
+    private @Nullable String function;
+
+    @Option(
+            names = "--owner",
+            paramLabel = "IDENTITY",
+            description = "The owner of the work that is concerned, for rules with 'owners'.")
+    private @Nullable String owner;
+
+    @Option(
+            names = "--signal",
+            paramLabel = "NAME",
+            description = "Asks about this signal or topic of the function's durable calls, instead of a call.")
+    private @Nullable String signal;
+
+    @Option(
+            names = "--step-of",
+            paramLabel = "NAME",
+            description = "Asks about the call as a step of this workflow's function.")
+    private @Nullable String workflow;
+
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            description = "Asks whether a job may use this absolute path or URL, instead of a call.")
+    private @Nullable String path;
 
     @Option(
             names = "--permission",
@@ -75,8 +100,13 @@ final class PolicyTestCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        if (function == null && path == null) {
+            throw wrong("--function is missing; name the function that is called, such as shop.Orders.total");
+        }
+        String name = Objects.requireNonNullElse(function, Access.SOME_FUNCTION);
+        AccessDetails details = details();
         Policy asked = read();
-        Permission wanted = permission == null ? Permission.toCall(function) : permission(permission);
+        Permission wanted = permission == null ? Permission.toCall(name) : permission(permission);
         Map<String, String> all = new LinkedHashMap<>(labels);
         if (node != null) {
             all.putAll(asked.nodeLabels().getOrDefault(identity("--node", node), Map.of()));
@@ -87,15 +117,26 @@ final class PolicyTestCommand extends Subcommand {
         List<String> lines = new ArrayList<>();
         boolean allowed = true;
         for (Identity each : callers) {
-            Access access = new Access(wanted, each, function, target);
-            Decision decision = asked.decide(access);
+            Access access = new Access(wanted, each, name, target);
+            Decision decision = asked.decide(access, details);
             allowed &= decision.allowed();
-            lines.add("  " + each + (decision.allowed() ? " may " : " may not ") + access.wish() + ", "
+            lines.add("  " + each + (decision.allowed() ? " may " : " may not ") + details.wish(access) + ", "
                     + decision.because());
         }
         out().println(allowed ? "allow" : "deny");
         lines.forEach(out()::println);
+        if (!allowed && asked.version() < Policy.VERSION && (signal != null || path != null)) {
+            out().println("  The policy has no version, so where no rule denies this, a node only warns of it.");
+        }
         return allowed ? OK : NOT_WELL;
+    }
+
+    private AccessDetails details() {
+        AccessDetails details = AccessDetails.NONE;
+        details = owner == null ? details : details.ownedBy(List.of(identity("--owner", owner)));
+        details = signal == null ? details : details.withSignal(signal);
+        details = workflow == null ? details : details.asStepOf(workflow);
+        return path == null ? details : details.withPath(path);
     }
 
     private Policy read() {

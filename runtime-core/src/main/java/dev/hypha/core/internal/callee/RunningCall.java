@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.callee;
 
+import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.spi.TaskBinding;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,9 @@ public interface RunningCall {
     static @Nullable RunningCall currentOrNull() {
         return TaskBinding.CURRENT.isBound() && TaskBinding.CURRENT.get() instanceof RunningCall call ? call : null;
     }
+
+    /// The identities on whose behalf it runs.
+    Callers callers();
 
     /// Whether it runs on an event loop, so that it is never interrupted and must not wait.
     boolean isInline();

@@ -208,7 +208,7 @@ public abstract class Handle<R> implements JoinHandle<R> {
         if (running != null) {
             running.usesFutures();
         }
-        HandleStage<R> stage = new HandleStage<>();
+        HandleStage<R> stage = new HandleStage<>(ClosureCallers.current());
         whenEnded(stage);
         return stage;
     }

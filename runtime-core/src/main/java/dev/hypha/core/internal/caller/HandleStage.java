@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.caller;
 
 import dev.hypha.core.internal.callee.RunningCall;
+import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.spi.internal.NodeThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -13,7 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class HandleStage<R> extends CompletableFuture<R> implements Handle.Waiter {
     private static final Executor VIRTUAL = Thread::startVirtualThread;
 
+    private final Callers callers;
     private @Nullable Object below;
+
+    /// @param callers those for whom its dependents run
+    HandleStage(Callers callers) {
+        this.callers = callers;
+    }
 
     @Override
     public @Nullable Object below() {
@@ -31,9 +38,9 @@ final class HandleStage<R> extends CompletableFuture<R> implements Handle.Waiter
         Handle<R> typed = (Handle<R>) handle;
         if (handle.failureNow() != null && NodeThread.isCurrent()) {
             // The exception asks the program's retry conditions, and a deadline must not wait for dependents.
-            Thread.startVirtualThread(() -> typed.complete(this));
+            defaultExecutor().execute(() -> typed.complete(this));
         } else {
-            typed.complete(this);
+            ClosureCallers.run(callers, () -> typed.complete(this));
         }
     }
 
@@ -75,11 +82,11 @@ final class HandleStage<R> extends CompletableFuture<R> implements Handle.Waiter
 
     @Override
     public Executor defaultExecutor() {
-        return VIRTUAL;
+        return callers.isNone() ? VIRTUAL : task -> VIRTUAL.execute(() -> ClosureCallers.run(callers, task));
     }
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new HandleStage<>();
+        return new HandleStage<>(callers);
     }
 }

@@ -97,6 +97,18 @@ public final class Gate {
         return all;
     }
 
+    /// Whether a call that earlier releases made with the node's rights alone needs those of some callers too. It does
+    /// under a policy with a version, or if a rule denies it.
+    public boolean binds(List<Identity> callers, String function) {
+        if (!(authorizer instanceof PolicyAuthorizer it)) {
+            return false;
+        } else if (it.policy().version() >= Policy.VERSION) {
+            return true;
+        }
+        Need need = Need.toCall(function).formerly(Need.NOTHING);
+        return callers.stream().anyMatch(each -> denial(each, Owner.UNKNOWN, need, true) != null);
+    }
+
     /// @param warns whether a right that only a policy with a version would require is logged
     private @Nullable Denial denial(Identity caller, Owner owner, Need need, boolean warns) {
         @Nullable Denial denial = null;
