@@ -14,19 +14,14 @@ import dev.hypha.NodeInfo;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.Selector;
-import dev.hypha.security.Identity;
-import dev.hypha.security.PeerClaim;
-import dev.hypha.security.PeerEvidence;
 import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
-import dev.hypha.security.SpiffeId;
 import dev.hypha.security.policy.Policy;
 import dev.hypha.security.policy.PolicyAuthorizer.Mode;
 import dev.hypha.security.policy.PolicyException;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -60,34 +55,6 @@ class ClusterPolicyTest {
     private Path folder;
 
     private final List<ClusterRuntime> runtimes = new ArrayList<>();
-
-    /// Accepts every node under the name that it claims.
-    private record Named(SpiffeId own) implements SecurityProvider {
-        static Named node(String name) {
-            return new Named(SpiffeId.node("policy", name));
-        }
-
-        static Named client(String name) {
-            return new Named(SpiffeId.client("policy", name));
-        }
-
-        @Override
-        public void checkListen(InetAddress address) {}
-
-        @Override
-        public void checkConnect(InetAddress address) {}
-
-        @Override
-        public Identity authenticate(PeerEvidence evidence, PeerClaim claim) {
-            String name = claim.node().name();
-            return (claim.runsCalls() ? SpiffeId.node("policy", name) : SpiffeId.client("policy", name)).identity();
-        }
-
-        @Override
-        public Optional<SpiffeId> self() {
-            return Optional.of(own);
-        }
-    }
 
     @AfterEach
     void close() {
