@@ -7,7 +7,7 @@ import dev.hypha.TaskId;
 
 /// An event on a node that is not about a call or its execution, and that happens only now and then.
 ///
-/// Later versions may add kinds, so a `switch` over them needs a default.
+/// Later versions add no kinds, so a `switch` over all of them stays complete.
 public sealed interface RuntimeEvent {
     /// The node that reports the event.
     ///

@@ -58,7 +58,7 @@ public interface RuntimeListener {
 
     /// Another event has happened.
     ///
-    /// @param event the event; later versions may add kinds of events
+    /// @param event the event
     default void occurred(RuntimeEvent event) {}
 
     /// Creates a listener for each runtime that starts. Found by the `ServiceLoader`.
