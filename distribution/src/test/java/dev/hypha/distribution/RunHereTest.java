@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// `hypha run` with workers on this machine. The tutorial's test runs the README's example in this way.
+/// `hypha run` with workers on this machine. The tutorial's test runs its first example in this way.
 @Tag("trial")
 class RunHereTest extends RunFixture {
     @Test

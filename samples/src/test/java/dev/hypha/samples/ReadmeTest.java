@@ -18,13 +18,24 @@ class ReadmeTest {
     private static final Path ROOT = Checkout.root();
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)[^)]*\\)");
 
-    /// The tests of `distribution` run it.
+    /// `TranscodeTest` of `distribution` runs it.
     @Test
-    void theExampleOfTheReadmeAndTheTutorialIsTheWholeSample() throws IOException {
-        String block = "```java\n" + Files.readString(ROOT.resolve("samples/scripts/Primes.java")) + "```\n";
+    void theExampleOfTheReadmeIsTheWholeClassOfASample() throws IOException {
+        String sample = Files.readString(ROOT.resolve("samples/scripts/Transcode.java"));
 
-        assertHas(Files.readString(ROOT.resolve("README.md")), block);
-        assertHas(Files.readString(ROOT.resolve("docs/tutorial.md")), block);
+        assertHas(Files.readString(ROOT.resolve("README.md")), blockOf(sample.substring(sample.indexOf("class "))));
+    }
+
+    /// `TutorialTest` of `distribution` runs it.
+    @Test
+    void theExampleOfTheTutorialIsTheWholeSample() throws IOException {
+        String sample = Files.readString(ROOT.resolve("samples/scripts/Primes.java"));
+
+        assertHas(Files.readString(ROOT.resolve("docs/tutorial.md")), blockOf(sample));
+    }
+
+    private static String blockOf(String code) {
+        return "```java\n" + code + "```\n";
     }
 
     @Test
