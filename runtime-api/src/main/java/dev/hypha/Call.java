@@ -146,8 +146,8 @@ public final class Call<R> {
     /// The same call, of which each attempt may run for this long, whatever its function declares. Unlike with
     /// [#within], the time in queues and between attempts does not count.
     ///
-    /// While more than two calls of the function compute for each processor of their node, only a call's share of the
-    /// time counts. An attempt can then run for up to ten times the limit. For a fixed bound, use [#within].
+    /// While more than two calls of the function compute for each processor of their node, only a call's share
+    /// of the time counts. An attempt can then run for up to ten times the limit. For a fixed bound, use [#within].
     ///
     /// An attempt that exceeds it is stopped like a cancelled one, and ends as [Failure.TimedOut] with the stack at
     /// which it was. [RetryRules#evenAfterTimeout] retries it.

@@ -78,8 +78,8 @@ public @interface DistributedFunction {
     /// How long each attempt may run, such as `"30s"` or `"1h30m"`; the time in queues does not count. It is not part
     /// of the function's id, and `Call.timeLimit` overrides it.
     ///
-    /// While more than two calls of the function compute for each processor of their node, only a call's share of the
-    /// time counts. An attempt can then run for up to ten times the limit.
+    /// While more than two calls of the function compute for each processor of their node, only a call's share
+    /// of the time counts. An attempt can then run for up to ten times the limit.
     String timeLimit() default "";
 
     /// The threads on which calls run. It is not part of the function's id.

@@ -20,10 +20,10 @@ class ReadmeTest {
 
     /// `TranscodeTest` of `distribution` runs it.
     @Test
-    void theExampleOfTheReadmeIsTheWholeClassOfASample() throws IOException {
+    void theExampleOfTheReadmeIsTheWholeSample() throws IOException {
         String sample = Files.readString(ROOT.resolve("samples/scripts/Transcode.java"));
 
-        assertHas(Files.readString(ROOT.resolve("README.md")), blockOf(sample.substring(sample.indexOf("class "))));
+        assertHas(Files.readString(ROOT.resolve("README.md")), blockOf(sample));
     }
 
     /// `TutorialTest` of `distribution` runs it.
