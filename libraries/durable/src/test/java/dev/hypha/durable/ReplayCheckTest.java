@@ -204,23 +204,19 @@ class ReplayCheckTest extends WithWorkers {
     }
 
     @Test
-    void anotherValueBlocksAndOtherWordsDoNot() throws Exception {
-        record First(int price, String note) {}
-        record Second(int price, String note, boolean express) {}
+    void anotherReplyOnlyGetsAWarning() throws Exception {
+        record Offer(int number, String word, boolean isCached, List<String> items) {}
+        Offer first = new Offer(5, "heads", false, List.of());
         start();
-        submitParent("id", () -> replying(new First(5, "thank you")));
+        submitParent("id", () -> replying(first));
         durable.send("id", "order", "a", "tea");
         awaitRest("id", "'go'");
 
-        release(() -> replying(new First(6, "thank you")));
-        assertBlocked("gives another reply");
-
         try (Warnings log = new Warnings()) {
-            release(() -> replying(new Second(5, "many thanks", false)));
+            release(() -> replying(new Offer(6, "tails", true, List.of("tea"))));
             log.await("HYP-DUR-035");
         }
-        assertEquals(
-                Optional.of(new First(5, "thank you")), durable.ask("id", "order", "a", "tea", First.class, FOR_EVER));
+        assertEquals(Optional.of(first), durable.ask("id", "order", "a", "tea", Offer.class, FOR_EVER));
         durable.signal("id", "go", "on");
         assertEquals("on", join("id"));
     }

@@ -18,6 +18,11 @@ public final class Accounts {
     /// A checkpoint.
     public record Turn(int number, int balance) {}
 
+    /// A reply.
+    ///
+    /// @param print differs in each replay, which must block nothing
+    public record Receipt(int balance, int print) {}
+
     Accounts(Map<Long, EditedAccount> accounts) {
         this.accounts = accounts;
     }
@@ -46,7 +51,7 @@ public final class Accounts {
                 next.refuse("the balance is " + balance);
             } else {
                 balance += next.value();
-                next.reply(balance);
+                next.reply(new Receipt(balance, account.nextPrint()));
                 durable.step(
                                 (isNew ? "new bank " : "old bank ") + i,
                                 AccountsCalls.effect(seed, "charge " + next.key()))

@@ -38,6 +38,7 @@ final class EditedAccount {
     private Code fitting;
     private boolean hasStarted;
     private boolean mayNeverFit;
+    private int prints;
     private int answered;
     private int balance;
     private final Set<String> accepted = new HashSet<>();
@@ -112,6 +113,10 @@ final class EditedAccount {
         return releases.getLast();
     }
 
+    synchronized int nextPrint() {
+        return prints++;
+    }
+
     synchronized void did(String what) {
         effects.add(what);
     }
@@ -158,7 +163,9 @@ final class EditedAccount {
             String key = String.valueOf(answered);
             int amount = amounts.get(answered);
             try {
-                Optional<Integer> reply = durable.ask(id(), Accounts.TOPIC, key, amount, Integer.class, Duration.ZERO);
+                Optional<Integer> reply = durable.ask(
+                                id(), Accounts.TOPIC, key, amount, Accounts.Receipt.class, Duration.ZERO)
+                        .map(Accounts.Receipt::balance);
                 balance += amount;
                 accepted.add(key);
                 assertEquals(Optional.of(balance), reply, () -> "the reply to " + key + " of " + this);

@@ -67,13 +67,12 @@ record ReceivedMessage<T>(Parent parent, Waits.Key takenBy, String key, T value)
         } catch (IllegalArgumentException e) {
             throw parent.block("the stored reply to the " + this + " is damaged. Restore it, or cancel the call");
         }
-        if (comparison == ReplyComparison.REWORDED) {
-            parent.run().warnings().reworded(parent.run().claim(), key);
-        } else if (comparison == ReplyComparison.CONTRADICTING) {
+        if (comparison == ReplyComparison.DIFFERENT) {
+            parent.run().warnings().answeredDifferently(parent.run().claim(), key);
+        } else if (comparison == ReplyComparison.REVERSED) {
             String change = stored.refusal().isPresent()
                     ? "refused the " + this + ", which this code accepts"
-                    : "replied to the " + this + ", which this code "
-                            + (given.refusal().isPresent() ? "refuses" : "gives another reply");
+                    : "replied to the " + this + ", which this code refuses";
             throw parent.block("in '" + takenBy.name() + "' it has " + change
                     + ". Deploy code that gives the same answer there, and put the change under Durable.patched");
         }

@@ -105,11 +105,11 @@ final class RunWarnings {
         }
     }
 
-    void reworded(Claim claim, String key) {
+    void answeredDifferently(Claim claim, String key) {
         String function = claim.call().kind().function();
-        if (reported.add("reworded " + claim.call().kind().unit() + " by " + function)) {
+        if (reported.add("other answer " + claim.call().kind().unit() + " by " + function)) {
             LOG.warn(
-                    "HYP-DUR-035 the workflow '{}' of {} answers the message '{}' in another form than before. The stored answer counts. If the code has also decided otherwise, put the change under Durable.patched",
+                    "HYP-DUR-035 the workflow '{}' of {} answers the message '{}' differently than before. The stored answer counts. If the code now calculates or decides otherwise, check the workflow's state, and put the change under Durable.patched",
                     claim.id(),
                     function,
                     key);
