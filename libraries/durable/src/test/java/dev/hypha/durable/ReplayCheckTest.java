@@ -12,6 +12,7 @@ import dev.hypha.durable.Scripts.Position;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +120,38 @@ class ReplayCheckTest extends WithWorkers {
         advance(ofDays(30));
         assertEquals("state 4 done", join("id"));
         assertEquals(1, scripts.starts("bill 2"));
+    }
+
+    /// Leaves the workflow at the step `mail`, which runs until the latch is opened.
+    private CountDownLatch standAtMail() {
+        start();
+        CountDownLatch mail = new CountDownLatch(1);
+        scripts.define("send", () -> {
+            TaskContext.current().checkpoint(new Position(0)); // so that a drain hands it back at once
+            mail.await();
+            return "";
+        });
+        submitParent("id", () -> {
+            step("bill");
+            step("archive");
+            Durable.current().step("mail", repeatable("send")).join();
+            return continueWith("old");
+        });
+        awaitStarts("send", 1);
+        return mail;
+    }
+
+    @Test
+    void theLastStepBeforeContinuingMayBeRemoved() throws Exception {
+        CountDownLatch mail = standAtMail();
+        release(() -> continueWith(step("bill")));
+        assertBlocked("continues as new before the step 'archive'");
+        try (Warnings log = new Warnings()) {
+            release(() -> continueWith(step("bill") + ", " + step("archive")));
+            log.await("has come to its end without the step 'mail'");
+        }
+        mail.countDown();
+        assertEquals("state bill done, archive done done", join("id"));
     }
 
     @Test

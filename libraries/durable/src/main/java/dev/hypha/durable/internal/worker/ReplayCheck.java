@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// | take a message, end, or continue as new | a message of a topic that it reads | lose that message |
 /// | continue as new | a step, request or value after all that it has repeated | delete it, and do it again |
 ///
+/// The last row spares the step at which the workflow stands, which is the last entry: nothing is built on it yet, and
+/// the history cannot show whether the code has dropped it or put it off until the next run.
+///
 /// Other steps and messages that it owes at its end get a warning. The checks return why the run must be blocked.
 final class ReplayCheck {
     private final Run run;
@@ -138,7 +141,7 @@ final class ReplayCheck {
                         .map(History.Entry::operation)
                         .filter(each -> each.startsWork() || received(store).containsKey(each))
                         .findFirst()
-                        .filter(_ -> !(isLaterAttempt() && hasTurnedOff))
+                        .filter(each -> !standsAt(each) && !(isLaterAttempt() && hasTurnedOff))
                         .map(each -> "this code continues as new before " + each
                                 + ", which would be deleted with the history. Deploy code that gets there, and put the"
                                 + " change under Durable.patched"));
@@ -146,6 +149,11 @@ final class ReplayCheck {
             warnOfOwed(store);
         }
         return why;
+    }
+
+    private boolean standsAt(History.Operation owedWork) {
+        return owedWork.kind().equals("step")
+                && owedBeyond().toList().getLast().operation().equals(owedWork);
     }
 
     /// Returns what is to be recorded for a run. One that fails keeps its history, and so needs no check.
