@@ -40,17 +40,23 @@ record TimelineView(DurableStore store, CallRow call, Predicate<CallRow> maySee)
                 all.add(new Activity(kind, name, "recorded", time, time, Optional.empty()));
             } else if (each.operation().equals(History.Operation.withdrawal(name)) && shown++ < ENTRIES_MAX) {
                 all.add(new Activity("compensation", name, "withdrawn", time, time, Optional.empty()));
+            } else if (each.operation().equals(History.Operation.unpatched(name)) && shown++ < ENTRIES_MAX) {
+                all.add(new Activity("marker", name, "false", time, time, Optional.empty()));
             }
         }
-        all.sort(Comparator.comparing(each -> places.getOrDefault(
-                each.state().equals("withdrawn")
-                        ? History.Operation.withdrawal(each.name())
-                        : new History.Operation(each.kind(), each.name()),
-                0)));
+        all.sort(Comparator.comparing(each -> places.getOrDefault(operationOf(each), 0)));
         all.addAll(store.timelines().messages(call.seq()));
         store.timelines().compensations(call.seq()).forEach(name -> all.add(ofCompensation(name)));
         all.sort(Comparator.comparing(each -> each.began().orElse(Instant.MAX)));
         return new DurableOperator.Timeline(all, store.timelines().now());
+    }
+
+    private static History.Operation operationOf(Activity activity) {
+        return switch (activity.state()) {
+            case "withdrawn" -> History.Operation.withdrawal(activity.name());
+            case "false" -> History.Operation.unpatched(activity.name());
+            default -> new History.Operation(activity.kind(), activity.name());
+        };
     }
 
     private Activity ofCompensation(String name) {

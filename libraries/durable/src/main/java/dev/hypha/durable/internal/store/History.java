@@ -66,6 +66,11 @@ public final class History {
             return new Operation("marker", name);
         }
 
+        /// Says that a marker has been false, which only the timeline reads. Its entry is aside.
+        public static Operation unpatched(String marker) {
+            return new Operation("unpatched", marker);
+        }
+
         /// Says that code without a marker has added to the history behind it. Its entry is aside.
         public static Operation unasked(String marker) {
             return new Operation("unasked", marker);

@@ -306,7 +306,18 @@ final class HistoryCursor {
                 check.made(marker);
             }
         }
-        return markers.getOrDefault(name, false);
+        boolean answer = markers.getOrDefault(name, false);
+        if (!answer) {
+            showInTimeline(History.Operation.unpatched(name));
+        }
+        return answer;
+    }
+
+    /// A refusal does not count, so that a cancelled run still comes to the wait in which it was.
+    private void showInTimeline(History.Operation note) throws InterruptedException {
+        if (aside.add(note)) {
+            var _ = parent.insisting(store -> Optional.of(store.history().add(run.runId(), note, true)));
+        }
     }
 
     /// Whether the run that stored a marker began at a checkpoint which this one has yet to pass. That run has not
