@@ -94,6 +94,19 @@ class RepliesTest extends WithWorkers {
         assertEquals(0, holds());
     }
 
+    @Test
+    void aDeadLetterHoldsItsReplyUntilItIsDeleted() throws Exception {
+        start();
+        durable.submit("account", BankCalls.account(1_000));
+        submitParent("transfer", () -> {
+            throw new IllegalStateException(transfer());
+        });
+        awaitState("transfer", CallState.FAILED);
+        assertEquals(1, holds());
+        durable.operator().delete("transfer");
+        assertEquals(0, holds());
+    }
+
     private AtomicBoolean startBrokenShop() {
         start();
         AtomicBoolean isBroken = new AtomicBoolean(true);
