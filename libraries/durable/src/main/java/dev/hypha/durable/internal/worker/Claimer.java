@@ -187,7 +187,7 @@ final class Claimer {
 
     /// Whether the store should be asked again, because a call that ran alone has made room for the next.
     boolean takeSuspectEnded() {
-        boolean ended = suspect != null && !suspect.hasSlot();
+        boolean ended = suspect != null && !suspect.waits().hasSlot();
         if (ended) {
             suspect = null;
             // The other calls get as much time as the suspect has cost them.

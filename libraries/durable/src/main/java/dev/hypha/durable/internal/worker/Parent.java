@@ -180,7 +180,7 @@ public final class Parent {
             run.replay().end();
             long kept = keptDeadline();
             if (kept < Millis.MAX && kept > runs.firstStoreTime()) { // else it may have passed while no worker ran
-                run.expireAt(kept);
+                run.deadline().set(kept);
             }
         }
         run.throwIfStopped();
@@ -287,7 +287,7 @@ public final class Parent {
         run.throwIfStopped();
         long kept = keptDeadline();
         if (kept <= runs.storeTime()) {
-            run.expireAt(kept);
+            run.deadline().set(kept);
             run.throwIfStopped();
         }
         long until = Math.min(wake.until(), kept);
@@ -300,7 +300,7 @@ public final class Parent {
                     wake.atTheLatest(until).atTheLatest(deadline.orElse(until)).write(reason), () -> {
                         var size = new WaitingBudget.Size(heldBytes.get(), resultBytes.get(), results.get());
                         runs.budget().add(this, size, System.nanoTime()).forEach(Parent::park);
-                        run.awaitNoticeAfter(seen);
+                        run.waits().awaitNoticeAfter(seen);
                         return true;
                     });
         } catch (InterruptedException e) {

@@ -1,18 +1,12 @@
 package dev.hypha.durable.internal.worker;
 
 import dev.hypha.Call;
-import dev.hypha.Failure;
 import dev.hypha.Outcome;
 import dev.hypha.TaskContext;
-import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.bridge.InterruptibleCall;
 import dev.hypha.core.internal.bridge.StoredRun;
-import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.CheckedBytes;
-import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Origin;
-import dev.hypha.durable.internal.data.StoredFailure;
-import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Claim;
 import dev.hypha.durable.internal.store.History;
@@ -20,12 +14,9 @@ import dev.hypha.durable.internal.store.Report;
 import dev.hypha.durable.internal.store.Reports;
 import dev.hypha.durable.internal.store.RunId;
 import dev.hypha.security.Identity;
-import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,30 +24,25 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a claimed call: its slot, its waits, and how it is stopped. Thread safe.
+/// One run of a claimed call: how it starts, is stopped, and ends. Thread safe.
 public final class Run implements StoredRun {
     private final Runs runs;
     private final long queue;
     private final Claim claim;
-    private final FunctionDescriptor<?, ?> function;
-    private final Optional<String> version;
+    private final Claimer.Code code;
     private final Replay replay;
+    private final RunWaits waits;
+    private final RunDeadline deadline;
 
-    // Set before the function starts.
-    private @Nullable Call<?> call;
-    private List<Identity> callers = List.of();
-    private Optional<ByteBuffer> restored = Optional.empty();
+    /// Set before the function starts.
+    private @Nullable DecodedCall decoded;
 
     private volatile @Nullable Control control;
     private volatile Stop stop = Stop.NONE;
-    private volatile Optional<Runs.Timer> expiry = Optional.empty();
     private volatile Optional<Integer> checkpointHash = Optional.empty();
 
     // Guarded by this.
-    private int slots;
     private boolean over;
-    private long notices;
-    private final List<String> waits = new ArrayList<>(0);
     private Optional<String> notedWait = Optional.empty();
     private Optional<CheckedBytes> newCheckpoint = Optional.empty();
     private @Nullable Parent parent;
@@ -86,9 +72,9 @@ public final class Run implements StoredRun {
         this.runs = runs;
         this.queue = queue;
         this.claim = claim;
-        this.function = code.function();
-        this.version = code.version();
-        this.slots = slots;
+        this.code = code;
+        this.waits = new RunWaits(runs, this, slots);
+        this.deadline = new RunDeadline(runs, this);
         this.replay = new Replay(claim, this::cancel);
     }
 
@@ -100,6 +86,14 @@ public final class Run implements StoredRun {
         return replay;
     }
 
+    RunWaits waits() {
+        return waits;
+    }
+
+    RunDeadline deadline() {
+        return deadline;
+    }
+
     long queue() {
         return queue;
     }
@@ -109,7 +103,7 @@ public final class Run implements StoredRun {
     }
 
     public boolean isRepeatable() {
-        return function.traits().idempotent();
+        return code.function().traits().idempotent();
     }
 
     /// The steps, sleeps and signals of this run.
@@ -134,7 +128,7 @@ public final class Run implements StoredRun {
 
     /// The call of a run that has started.
     public Call<?> call() {
-        return Objects.requireNonNull(call);
+        return Objects.requireNonNull(decoded).call();
     }
 
     Optional<Integer> checkpointHash() {
@@ -150,20 +144,11 @@ public final class Run implements StoredRun {
 
     /// @param allowed whether the lease and the placement still hold; asked last, because decoding takes time
     void start(BooleanSupplier allowed) {
-        Call<?> decoded;
         try {
-            decoded = decode();
-        } catch (DurableException e) {
-            Failure failure = StoredFailure.of(e, false);
-            end(
-                    e.code().equals(Errors.UNREADABLE)
-                            ? new Report.Blocked(runId(), failure)
-                            : new Report.Failed(runId(), failure, OptionalLong.empty()));
-            return;
+            checkpointHash = claim.checkpoint().map(CheckedBytes::hashCode);
+            decoded = DecodedCall.of(claim, code, context().host());
         } catch (RuntimeException | Error e) {
-            Failure failure =
-                    new Failure.Threw(ThrowableData.of(e), runs.context().node());
-            end(new Report.Failed(runId(), failure, OptionalLong.empty()));
+            end(RunEnding.ofUndecoded(this, e));
             return;
         }
         if (stop != Stop.NONE || runs.isRetired() || !allowed.getAsBoolean()) {
@@ -171,7 +156,7 @@ public final class Run implements StoredRun {
             return;
         }
         try {
-            control = runs.context().host().start(decoded, this);
+            control = runs.context().host().start(call(), this);
         } catch (RuntimeException | Error e) {
             end(new Report.HandedBack(runId(), true)); // such as for want of memory; it may have started
             throw e;
@@ -183,23 +168,9 @@ public final class Run implements StoredRun {
         return new Report.HandedBack(runId(), started, claim.waiting().filter(_ -> !started));
     }
 
-    private Call<?> decode() {
-        if (claim.call().kind().functionId() != function.id()) {
-            throw Errors.damaged("the row of the call is missing, or names another function than its queue");
-        }
-        callers =
-                Origin.readCallers(claim.callers()).stream().map(Identity::new).toList();
-        restored = claim.checkpoint().map(bytes -> bytes.content("the checkpoint"));
-        checkpointHash = claim.checkpoint().map(CheckedBytes::hashCode);
-        Call<?> stored = claim.call().read(function, runs.context().host().valuesOf(function));
-        Call<?> read = version.isPresent() ? stored.in(version.get()) : stored;
-        call = read.name().isPresent() ? read : read.named(claim.id().isBlank() ? "durable" : claim.id());
-        return call;
-    }
-
     @Override
     public List<Identity> callers() {
-        return callers;
+        return Objects.requireNonNull(decoded).callers();
     }
 
     @Override
@@ -214,7 +185,7 @@ public final class Run implements StoredRun {
 
     @Override
     public Optional<ByteBuffer> checkpoint() {
-        return restored;
+        return Objects.requireNonNull(decoded).checkpoint();
     }
 
     // ---- stopping
@@ -227,7 +198,7 @@ public final class Run implements StoredRun {
     void handBack() {
         request(
                 Stop.HAND_BACK,
-                waitAfterRestart()
+                waits.afterRestart()
                         .filter(_ -> isRepeatable())
                         .map(wait -> new Report.Parked(runId(), wait, OptionalLong.empty())));
     }
@@ -236,58 +207,37 @@ public final class Run implements StoredRun {
         request(report instanceof Report.Continued ? Stop.PARK : Stop.SUSPEND, Optional.of(report));
     }
 
-    /// Ends the run at the deadline of an earlier one, by the store's clock.
-    void expireAt(long deadline) {
-        Optional<Duration> limit = StoredOptions.runLimit(call());
-        Failure timedOut = limit.equals(call().timeLimit())
-                ? Failure.TimedOut.atTimeLimit(limit.orElseThrow(), List.of())
-                : new Failure.TimedOut(Failure.TimedOut.Phase.RUNNING, limit.orElseThrow());
-        Runnable expire = () -> request(Stop.EXPIRE, Optional.of(new RunEnding(this, false, false).reportOf(timedOut)));
-        if (deadline <= runs.storeTime()) {
-            expire.run();
-        } else {
-            expiry = Optional.of(runs.setTimer(deadline, expire));
-        }
+    /// Stops a run whose time is over.
+    void expire(Report report) {
+        request(Stop.EXPIRE, Optional.of(report));
     }
 
     /// Lets a parent leave memory, if it still waits, and for nothing but the store.
     ///
     /// @return whether it leaves
-    boolean park(OptionalLong deadline) {
-        synchronized (this) { // so that the function cannot leave the wait that is reported
-            Optional<String> wait = currentWait().filter(it -> !it.equals(Wake.reasonIn(it)));
-            if (stop != Stop.NONE || wait.isEmpty()) {
-                return false;
+    boolean park(OptionalLong until) {
+        synchronized (this) {
+            synchronized (waits) { // so that the function cannot leave the wait that is reported
+                Optional<String> wait = waits.current().filter(it -> !it.equals(Wake.reasonIn(it)));
+                if (stop != Stop.NONE || wait.isEmpty()) {
+                    return false;
+                }
+                stop = Stop.PARK;
+                decided = Optional.of(new Report.Parked(runId(), wait.get(), until));
             }
-            stop = Stop.PARK;
-            decided = Optional.of(new Report.Parked(runId(), wait.get(), deadline));
         }
         applyStop();
         return true;
     }
 
-    /// `within` begins anew after a restart. So a call that has one runs again at once, and not when its wait ends.
-    private Optional<String> waitAfterRestart() {
-        return currentWait().map(wait -> StoredOptions.runLimit(call()).isPresent() ? Wake.reasonIn(wait) : wait);
-    }
-
-    /// The column `waiting`. It has no conditions while other threads or spawned calls are at work, which a new run
-    /// must start again.
-    private Optional<String> currentWait() {
+    boolean hasSpawned() {
         @Nullable Control started = control;
-        synchronized (this) {
-            boolean isBusy = waits.size() > 1 || (!waits.isEmpty() && started != null && started.hasSpawned());
-            return waits.stream().findFirst().map(wait -> isBusy ? Wake.reasonIn(wait) : wait);
-        }
+        return started != null && started.hasSpawned();
     }
 
     /// Hands the call back if it waits or has a checkpoint, because then little is repeated.
     void handBackIfCheap() {
-        boolean waiting;
-        synchronized (this) {
-            waiting = !waits.isEmpty();
-        }
-        if (isRepeatable() && (waiting || checkpointHash.isPresent())) {
+        if (isRepeatable() && (!waits.isEmpty() || checkpointHash.isPresent())) {
             handBack();
         }
     }
@@ -351,89 +301,16 @@ public final class Run implements StoredRun {
     ///
     /// @param reason the column of [Wake], or only its first line
     public <T> T waiting(String reason, Waiting<T> wait) throws InterruptedException {
-        Runnable takeBack = runs.context().host().lendSlot();
-        try {
-            runs.warnings().checkTransaction(function);
-            beginWait(reason);
-            T result;
-            try {
-                result = wait.run();
-            } catch (InterruptedException | RuntimeException | Error e) {
-                endWait(reason, false);
-                throw e;
-            }
-            endWait(reason, true);
-            return result;
-        } catch (InterruptedException e) {
-            if (runs.isRetired() && isRepeatable()) {
-                handBack();
-            }
-            throw e;
-        } finally {
-            takeBack.run();
-        }
-    }
-
-    private void beginWait(String reason) {
-        int freed;
-        synchronized (this) {
-            waits.add(reason);
-            freed = slots;
-            slots = 0;
-        }
-        runs.waiting().incrementAndGet();
-        runs.changed().add(this);
-        runs.freeSlots(freed);
-        if (runs.isRetired()) {
-            handBackIfCheap();
-        }
-    }
-
-    private void endWait(String reason, boolean takesSlot) throws InterruptedException {
-        boolean taken = false;
-        try {
-            if (takesSlot) {
-                runs.awaitSlot();
-                taken = true;
-            }
-        } finally {
-            synchronized (this) {
-                waits.remove(reason);
-                if (taken && !over && slots == 0 && waits.isEmpty()) { // else another thread of the call still waits
-                    slots = 1;
-                    taken = false;
-                }
-            }
-            runs.waiting().decrementAndGet();
-            runs.changed().add(this);
-            if (taken) {
-                runs.freeSlots(1);
-            }
-        }
-    }
-
-    synchronized boolean waitsForCall() {
-        return waits.stream().anyMatch(each -> !Wake.read(each).calls().isEmpty());
-    }
-
-    synchronized boolean hasSlot() {
-        return slots > 0;
+        return waits.during(reason, wait);
     }
 
     /// Wakes the threads that wait for a signal or a time, so that they look again.
-    public synchronized void notice() {
-        notices++;
-        notifyAll();
+    public void notice() {
+        waits.notice();
     }
 
-    public synchronized long notices() {
-        return notices;
-    }
-
-    synchronized void awaitNoticeAfter(long seen) throws InterruptedException {
-        while (notices == seen) {
-            wait();
-        }
+    public long notices() {
+        return waits.notices();
     }
 
     // ---- notes
@@ -453,7 +330,7 @@ public final class Run implements StoredRun {
 
     /// What the store does not know yet. What a stopped run waits for does not matter any more.
     synchronized Optional<Reports.Note> note() {
-        Optional<String> wait = waitAfterRestart();
+        Optional<String> wait = waits.afterRestart();
         return (over || stop != Stop.NONE || wait.equals(notedWait)) && newCheckpoint.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Reports.Note(runId(), wait, newCheckpoint));
@@ -495,17 +372,14 @@ public final class Run implements StoredRun {
     }
 
     private void end(Report report) {
-        expiry.ifPresent(runs::cancel);
-        int freed;
+        deadline.cancel();
         synchronized (this) {
             if (over) {
                 return;
             }
             runs.ended(this, report);
             over = true;
-            freed = slots;
-            slots = 0;
         }
-        runs.freeSlots(freed);
+        waits.close();
     }
 }

@@ -2,7 +2,9 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.Failure;
 import dev.hypha.Outcome;
+import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Millis;
 import dev.hypha.durable.internal.data.Results;
 import dev.hypha.durable.internal.data.StoredFailure;
@@ -18,6 +20,17 @@ import org.jspecify.annotations.Nullable;
 /// @param handedBack whether the worker has stopped the run, so that another one can take its place
 /// @param drained whether the node's drain may have stopped it
 record RunEnding(Run run, boolean handedBack, boolean drained) {
+    /// The report of a run whose call could not be decoded.
+    static Report ofUndecoded(Run run, Throwable thrown) {
+        if (thrown instanceof DurableException e && e.code().equals(Errors.UNREADABLE)) {
+            return new Report.Blocked(run.runId(), StoredFailure.of(e, false));
+        }
+        Failure failure = thrown instanceof DurableException e
+                ? StoredFailure.of(e, false)
+                : new Failure.Threw(ThrowableData.of(thrown), run.context().node());
+        return new Report.Failed(run.runId(), failure, OptionalLong.empty());
+    }
+
     Report reportOf(Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Success<?> success -> reportOfResult(success.value());

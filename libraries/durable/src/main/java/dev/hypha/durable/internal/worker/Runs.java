@@ -155,7 +155,7 @@ final class Runs {
     }
 
     int running() {
-        return (int) all().stream().filter(Run::hasSlot).count();
+        return (int) all().stream().filter(each -> each.waits().hasSlot()).count();
     }
 
     AtomicInteger waiting() {

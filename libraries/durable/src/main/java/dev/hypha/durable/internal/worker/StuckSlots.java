@@ -29,11 +29,12 @@ final class StuckSlots {
             looks = 0;
         } else if (++looks >= LOOKS_MIN && now - since >= PATIENCE.toMillis()) {
             since = now;
-            if (runs.isSlotAwaited() || runs.all().stream().anyMatch(Run::waitsForCall)) {
+            if (runs.isSlotAwaited()
+                    || runs.all().stream().anyMatch(each -> each.waits().hasWaitForCall())) {
                 runs.warnings()
                         .slotsAreStuck(
                                 runs.all().stream()
-                                        .filter(Run::hasSlot)
+                                        .filter(each -> each.waits().hasSlot())
                                         .map(each -> each.claim().call().kind().function())
                                         .collect(Collectors.toCollection(TreeSet::new)),
                                 PATIENCE);
