@@ -34,7 +34,8 @@ public final class KeptOptions {
                 next.hasPriority() ? own.priority() : current.kind().priority(),
                 rules.equals(Placement.Rules.NONE) ? "" : Json.write(rules),
                 own.unit());
-        return new EncodedCall(kind, encoded.options(), encoded.arguments());
+        return StoredOptions.withProgressTimeout(
+                new EncodedCall(kind, encoded.options(), encoded.arguments()), stored.progressTimeout());
     }
 
     private static Call<?> withOptions(Call<?> next, StoredOptions stored) {

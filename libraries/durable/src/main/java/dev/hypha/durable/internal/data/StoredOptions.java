@@ -15,16 +15,18 @@ import java.util.stream.Stream;
 /// @param timeout the limit of each run. It covers the time limit, because older workers know only this field
 /// @param ancestorLanes the lanes that the ancestors of a step hold
 /// @param timeLimit the time limit of the call
+/// @param progressTimeout how long an attempt may go without progress. Older workers ignore it
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record StoredOptions(
         Optional<String> name,
         Optional<Duration> timeout,
         Optional<Retries> retries,
         Optional<List<String>> ancestorLanes,
-        Optional<Duration> timeLimit) {
+        Optional<Duration> timeLimit,
+        Optional<Duration> progressTimeout) {
     private static final String EMPTY_JSON = "{}";
-    private static final StoredOptions EMPTY =
-            new StoredOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    private static final StoredOptions EMPTY = new StoredOptions(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /// The parts of [RetryRules] that are data.
     public record Retries(
@@ -55,7 +57,8 @@ public record StoredOptions(
                                 rules.retriesIfChildrenGaveUp(),
                                 rules.retriesAfterTimeout())),
                 ancestorLanes.isEmpty() ? Optional.empty() : Optional.of(ancestorLanes),
-                call.timeLimit());
+                call.timeLimit(),
+                Optional.empty());
         return options.equals(EMPTY) ? EMPTY_JSON : Json.write(options);
     }
 
@@ -64,6 +67,22 @@ public record StoredOptions(
     /// @throws IllegalArgumentException if the text is damaged
     public static StoredOptions read(String json) {
         return json.equals(EMPTY_JSON) ? EMPTY : Json.read(json, StoredOptions.class);
+    }
+
+    /// Reads one option, and parses only a text that may have it.
+    public static Optional<Duration> progressTimeoutIn(String json) {
+        return json.contains("progressTimeout") ? read(json).progressTimeout() : Optional.empty();
+    }
+
+    /// Adds the one option that is no part of a [Call].
+    public static EncodedCall withProgressTimeout(EncodedCall call, Optional<Duration> added) {
+        if (added.isEmpty()) {
+            return call;
+        }
+        StoredOptions it = read(call.options());
+        StoredOptions options =
+                new StoredOptions(it.name, it.timeout, it.retries, it.ancestorLanes, it.timeLimit, added);
+        return new EncodedCall(call.kind(), Json.write(options), call.arguments());
     }
 
     Optional<Duration> within() {

@@ -231,6 +231,7 @@ public final class Parent {
     public <T> T insisting(Function<DurableStore, Optional<T>> request) throws InterruptedException {
         for (long pause = PAUSE_MILLIS_FIRST; ; pause = Math.min(2 * pause, LOCKED_PAUSE_MILLIS_MAX)) {
             run.throwIfStopped();
+            run.progressed(); // also in each turn of an outage, which is not the function's fault
             long seen = run.notices();
             try {
                 DurableStore store = runs.context().open();

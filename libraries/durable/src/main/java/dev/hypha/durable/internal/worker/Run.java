@@ -7,6 +7,7 @@ import dev.hypha.core.internal.bridge.InterruptibleCall;
 import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.durable.internal.data.CheckedBytes;
 import dev.hypha.durable.internal.data.Origin;
+import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Claim;
 import dev.hypha.durable.internal.store.History;
@@ -38,6 +39,7 @@ public final class Run implements StoredRun {
     private @Nullable DecodedCall decoded;
 
     private volatile @Nullable Control control;
+    private volatile Optional<ProgressWatch> progress = Optional.empty();
     private volatile Stop stop = Stop.NONE;
     private volatile Optional<Integer> checkpointHash = Optional.empty();
 
@@ -147,6 +149,8 @@ public final class Run implements StoredRun {
         try {
             checkpointHash = claim.checkpoint().map(CheckedBytes::hashCode);
             decoded = DecodedCall.of(claim, code, context().host());
+            progress = StoredOptions.progressTimeoutIn(claim.call().options())
+                    .map(timeout -> new ProgressWatch(runs, this, timeout));
         } catch (RuntimeException | Error e) {
             end(RunEnding.ofUndecoded(this, e));
             return;
@@ -161,6 +165,7 @@ public final class Run implements StoredRun {
             end(new Report.HandedBack(runId(), true)); // such as for want of memory; it may have started
             throw e;
         }
+        progress.ifPresent(ProgressWatch::resume);
         applyStop();
     }
 
@@ -301,7 +306,12 @@ public final class Run implements StoredRun {
     ///
     /// @param reason the column of [Wake], or only its first line
     public <T> T waiting(String reason, Waiting<T> wait) throws InterruptedException {
-        return waits.during(reason, wait);
+        progress.ifPresent(ProgressWatch::pause);
+        try {
+            return waits.during(reason, wait);
+        } finally {
+            progress.ifPresent(ProgressWatch::resume);
+        }
     }
 
     /// Wakes the threads that wait for a signal or a time, so that they look again.
@@ -315,8 +325,13 @@ public final class Run implements StoredRun {
 
     // ---- notes
 
+    void progressed() {
+        progress.ifPresent(ProgressWatch::progressed);
+    }
+
     @Override
     public void checkpointed(ByteBuffer checkpoint) {
+        progressed();
         CheckedBytes bytes = CheckedBytes.of(checkpoint);
         synchronized (this) {
             newCheckpoint = Optional.of(bytes);
@@ -373,6 +388,7 @@ public final class Run implements StoredRun {
 
     private void end(Report report) {
         deadline.cancel();
+        progress.ifPresent(ProgressWatch::pause);
         synchronized (this) {
             if (over) {
                 return;

@@ -74,14 +74,19 @@ record RunEnding(Run run, boolean handedBack, boolean drained) {
             when run.context().host().isRetried(run.call(), threw, run.attempt()) -> retry(threw);
             case Failure.Threw threw ->
                 new Report.Failed(id, threw, run.parent().steps().causeOf(threw.thrown()));
-            case Failure.TimedOut _ when isRetriedAfterTimeout() -> retry(failure);
+            case Failure.TimedOut _ when run.call().retries().retriesAfterTimeout() && mayRepeat() -> retry(failure);
             default -> new Report.Failed(id, failure, OptionalLong.empty());
         };
     }
 
-    private boolean isRetriedAfterTimeout() {
+    /// The report of a run that its [ProgressWatch] stops.
+    Report reportOfSilence(Failure failure) {
+        return mayRepeat() ? retry(failure) : new Report.Failed(run.runId(), failure, OptionalLong.empty());
+    }
+
+    /// Whether an attempt that was cut off may be followed by another.
+    private boolean mayRepeat() {
         return run.isRepeatable()
-                && run.call().retries().retriesAfterTimeout()
                 && run.attempt() < run.call().retries().policy().attempts();
     }
 
