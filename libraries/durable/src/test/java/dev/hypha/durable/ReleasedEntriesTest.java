@@ -148,7 +148,7 @@ class ReleasedEntriesTest extends WithWorkers {
 
     private void assertOrderKeepsItsHistory(Set<String> patched) throws Exception {
         String entries = "SELECT name FROM $waits JOIN $calls USING (seq) WHERE id = 'order' AND kind = 'history'"
-                + " AND name NOT LIKE 'marker %' ORDER BY name";
+                + " AND name NOT LIKE 'marker %' AND name NOT LIKE 'unpatched %' ORDER BY name";
         List<String> stored = database.sql(entries);
         assertFalse(durable.cancel("order"));
         assertEquals(Optional.of("thanks"), durable.ask("order", "item", "k1", "tea", String.class, FOR_EVER));
@@ -161,6 +161,11 @@ class ReleasedEntriesTest extends WithWorkers {
                 stored.containsAll(List.of("step charge", "sleep nap", "first first", "reply item", "final ")),
                 stored::toString);
         assertEquals(stored, database.sql(entries));
+        assertEquals(
+                6,
+                timeline("order").stream()
+                        .filter(it -> it.matches("marker .* false"))
+                        .count());
     }
 
     private void assertReplacedCallStays() throws Exception {
