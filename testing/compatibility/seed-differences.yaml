@@ -44,3 +44,8 @@
   upgrading: windows closed while a backlog was read
   traits: [LARGE_UNSORTED_BACKLOG]
   example: {kind: STREAMS, seed: 1}
+- release: 21c5e9d
+  upgrading: and ended `refuseCancel`
+  traits: [CANCEL_AFTER_CONTINUED_REFUSAL]
+  releaseWith: refuse-again
+  example: {kind: WORKFLOWS, seed: 942}

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /// Runs the inputs of seeds with the Hypha on its class path. Each line of its input is a request: the kind, the seed,
-/// the folder or prefix of the files, further options of tables, and the file for the result, with tabs between them.
+/// the folder or prefix of the files, further options, and the file for the result, with tabs between them.
 final class Main {
     static void main(String[] arguments) throws Exception {
         ChildJvm.endWithParent();
@@ -24,7 +24,7 @@ final class Main {
                 result = switch (SeedKind.valueOf(words[0]).draw(Long.parseLong(words[1]))) {
                     case TableInput table -> Tables.run(table, words[2], words[3]);
                     case StreamInput stream -> Streams.run(stream, words[2], work);
-                    case WorkflowInput workflow -> Workflows.run(workflow, work);
+                    case WorkflowInput workflow -> Workflows.run(workflow, words[3], work);
                 };
             } catch (RuntimeException e) {
                 System.out.println(e);

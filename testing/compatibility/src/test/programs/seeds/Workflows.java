@@ -14,6 +14,7 @@ import dev.hypha.durable.Limit;
 import dev.hypha.durable.Submitted;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.testkit.internal.generators.RandomWorkflow.Instruction;
+import dev.hypha.testkit.internal.generators.RandomWorkflow.Kind;
 import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,15 +30,20 @@ import java.util.stream.Stream;
 public final class Workflows {
     private static final Duration FOR_EVER = ofDays(999);
 
-    /// By whether waiting workflows leave memory.
-    private static final Map<Boolean, Durable> STORES = new HashMap<>();
+    /// The option with which a workflow repeats its refusal of cancels after it has continued as new.
+    private static final String REFUSE_AGAIN = "refuse-again";
+
+    /// By whether waiting workflows leave memory, and by the option, with which a seed runs a second time.
+    private static final Map<String, Durable> STORES = new HashMap<>();
 
     private static volatile WorkflowRun current;
+    private static volatile boolean refusesAgain;
 
-    static String run(WorkflowInput input, Path work) throws InterruptedException {
-        Durable durable = STORES.computeIfAbsent(input.unloads(), unloads -> {
-            DurableOptions options = DurableOptions.sqlite(work.resolve("unloads-" + unloads + ".db"));
-            Durable started = Durable.start(LocalRuntime.start(), unloads ? options.waitingBytes(0) : options);
+    static String run(WorkflowInput input, String option, Path work) throws InterruptedException {
+        refusesAgain = option.equals(REFUSE_AGAIN);
+        Durable durable = STORES.computeIfAbsent("unloads-" + input.unloads() + option, name -> {
+            DurableOptions options = DurableOptions.sqlite(work.resolve(name + ".db"));
+            Durable started = Durable.start(LocalRuntime.start(), input.unloads() ? options.waitingBytes(0) : options);
             started.limit(WorkflowRun.LIMIT, Limit.running(1));
             return started;
         });
@@ -66,6 +72,9 @@ public final class Workflows {
         List<Instruction> instructions = run.started(name, durable.id());
         StringBuilder seen = new StringBuilder(seenBefore);
         Deque<String> compensations = new ArrayDeque<>();
+        if (refusesAgain && instructions.stream().limit(from).anyMatch(it -> it.kind() == Kind.REFUSE_CANCEL)) {
+            durable.refuseCancel();
+        }
         for (int at = from; at < instructions.size(); at++) {
             Instruction it = instructions.get(at);
             String own = it.name();

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Call;
 import dev.hypha.Cancellation;
 import dev.hypha.Failure;
+import dev.hypha.Progress;
 import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
@@ -91,6 +92,12 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
     @Override
     public boolean hasSpawned() {
         return target() instanceof LocalExecution here && here.hasChildren();
+    }
+
+    @Override
+    void progressed(Progress progress) {
+        super.progressed(progress);
+        run.progressed();
     }
 
     @Override

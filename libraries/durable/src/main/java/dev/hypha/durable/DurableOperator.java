@@ -75,7 +75,7 @@ public interface DurableOperator {
     /// @param name the name that its parent gave it
     /// @param state a [CallState] in lower case; for a wait also `received` or `over`; for a compensation that is
     ///     no call, `registered`, `withdrawn` or `unneeded`; for a message `unread`, `read`, `replied`, `refused`
-    ///     or `deferred`; else `recorded`
+    ///     or `deferred`; for a marker whose answer was no, `false`; else `recorded`
     /// @param began empty if it has not begun, or that is unknown
     /// @param ended empty if it has not ended, or that is unknown
     /// @param id that of its call

@@ -133,6 +133,14 @@ public final class DurableOptions {
         return with("durable.strict-signals", true);
     }
 
+    /// The same options with `durable.strict-replay`: a replay is blocked, instead of warned of, if it gives a message
+    /// another reply, or continues as new before the step at which it stands.
+    ///
+    /// @return the new options
+    public DurableOptions strictReplay() {
+        return with("durable.strict-replay", true);
+    }
+
     /// The same options with `durable.store-exception-fields`.
     ///
     /// @param store false keeps the fields of exceptions out of the store; `joinRethrowing` then cannot throw an

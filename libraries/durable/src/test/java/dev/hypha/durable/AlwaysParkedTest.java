@@ -152,4 +152,11 @@ class AlwaysParkedTest {
             waitingBytes = 0;
         }
     }
+
+    @Nested
+    class ProgressTimeouts extends ProgressTimeoutTest {
+        ProgressTimeouts() {
+            waitingBytes = 0;
+        }
+    }
 }

@@ -169,7 +169,8 @@ class GuideTest {
     @Test
     void theGuideShowsOnlyThese() throws IOException {
         StringBuilder files = new StringBuilder();
-        for (String name : List.of("GuideTest", "Shop", "Bank", "MessagesTest", "ChangedCodeTest")) {
+        for (String name :
+                List.of("GuideTest", "Shop", "Bank", "MessagesTest", "ChangedCodeTest", "ProgressTimeoutTest")) {
             files.append(Files.readString(Path.of("src/test/java/dev/hypha/durable", name + ".java")));
         }
         String source = files.toString().replaceAll("\\s", "");

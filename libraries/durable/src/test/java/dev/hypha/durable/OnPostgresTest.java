@@ -255,4 +255,12 @@ class OnPostgresTest {
             return TestDatabase.postgres();
         }
     }
+
+    @Nested
+    class ProgressTimeouts extends ProgressTimeoutTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
 }

@@ -155,6 +155,15 @@ class ReplayCheckTest extends WithWorkers {
     }
 
     @Test
+    void strictReplayBlocksBeforeTheLastStepToo() throws Exception {
+        settings = DurableOptions::strictReplay;
+        CountDownLatch mail = standAtMail();
+        release(() -> continueWith(step("bill") + step("archive")));
+        mail.countDown();
+        assertBlocked("continues as new before the step 'mail'");
+    }
+
+    @Test
     void aCheckpointStandsForAllBeforeIt() throws Exception {
         start();
         submitParent("id", () -> {
@@ -250,6 +259,22 @@ class ReplayCheckTest extends WithWorkers {
             log.await("HYP-DUR-035");
         }
         assertEquals(Optional.of(first), durable.ask("id", "order", "a", "tea", Offer.class, FOR_EVER));
+        durable.signal("id", "go", "on");
+        assertEquals("on", join("id"));
+    }
+
+    @Test
+    void strictReplayBlocksAnotherReply() throws Exception {
+        settings = DurableOptions::strictReplay;
+        start();
+        submitParent("id", () -> replying(List.of(5, 6)));
+        durable.send("id", "order", "a", "tea");
+        awaitRest("id", "'go'");
+
+        release(() -> replying(List.of(5, 7)));
+        assertBlocked("replied to the message 'a', which this code answers differently");
+
+        release(() -> replying(List.of(6, 5)));
         durable.signal("id", "go", "on");
         assertEquals("on", join("id"));
     }

@@ -19,7 +19,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /// @param upgrading the words of `docs/releases.md` that describe the difference
 /// @param traits those that an input must have
 /// @param refusal if not empty, the code with which the release must have refused it
-/// @param todayWith options of tables for today's code
+/// @param todayWith options of tables or workflows for today's code
 /// @param releaseWith those for the release
 /// @param example a seed that needs this entry
 record AcceptedDifference(

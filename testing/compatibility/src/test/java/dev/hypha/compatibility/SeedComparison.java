@@ -20,7 +20,7 @@ record SeedComparison(Set<Trait> traits, List<String> releases, Versions version
         /// Returns the result of one version.
         ///
         /// @param version the name of a release, or [#TODAY]
-        /// @param options further ones for its tables
+        /// @param options further ones for its tables or its workflow
         String result(String version, String options) throws IOException;
     }
 

@@ -23,7 +23,9 @@ public sealed interface SeedInput permits TableInput, StreamInput, WorkflowInput
         /// A worker has over 100,000 events in objects that are not sorted by time.
         LARGE_UNSORTED_BACKLOG,
         /// The workflow is cancelled, and one below it may refuse that.
-        CANCEL_ABOVE_REFUSAL
+        CANCEL_ABOVE_REFUSAL,
+        /// The workflow is cancelled after it, or one below it, has refused that and continued as new.
+        CANCEL_AFTER_CONTINUED_REFUSAL
     }
 
     Set<Trait> traits();

@@ -25,7 +25,7 @@ final class SeedRunner implements AutoCloseable {
 
     /// A seed, and where its files are.
     ///
-    /// @param options further ones for its tables
+    /// @param options further ones for its tables or its workflow
     record Request(SeedKind kind, long seed, String place, String options) {
         Request with(String otherOptions) {
             return new Request(kind, seed, place, otherOptions);

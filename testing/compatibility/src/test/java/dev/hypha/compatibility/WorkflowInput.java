@@ -4,6 +4,7 @@ import dev.hypha.testkit.internal.generators.RandomWorkflow;
 import dev.hypha.testkit.internal.generators.RandomWorkflow.Instruction;
 import dev.hypha.testkit.internal.generators.RandomWorkflow.Kind;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -112,6 +113,23 @@ public record WorkflowInput(RandomWorkflow workflow, Map<String, List<Event>> ev
                 .filter(child -> child.instructions().stream().anyMatch(each -> each.kind() == Kind.REFUSE_CANCEL))
                 .flatMap(WorkflowInput::instructions)
                 .anyMatch(each -> events.getOrDefault(each.name(), List.of()).contains(Event.CANCEL));
-        return isRefusedBelow ? Set.of(Trait.CANCEL_ABOVE_REFUSAL) : Set.of();
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        if (isRefusedBelow) {
+            traits.add(Trait.CANCEL_ABOVE_REFUSAL);
+        }
+        if (workflow.family().anyMatch(this::isCancelledAfterContinuedRefusal)) {
+            traits.add(Trait.CANCEL_AFTER_CONTINUED_REFUSAL);
+        }
+        return traits;
+    }
+
+    private boolean isCancelledAfterContinuedRefusal(RandomWorkflow member) {
+        return member.instructions().stream()
+                .dropWhile(each -> each.kind() != Kind.REFUSE_CANCEL)
+                .dropWhile(each -> each.kind() != Kind.CONTINUE_AS_NEW)
+                .skip(1)
+                .flatMap(each ->
+                        Stream.concat(Stream.of(each), each.child().stream().flatMap(WorkflowInput::instructions)))
+                .anyMatch(each -> events.getOrDefault(each.name(), List.of()).contains(Event.CANCEL));
     }
 }

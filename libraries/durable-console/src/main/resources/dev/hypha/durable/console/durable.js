@@ -190,7 +190,7 @@ function Timeline({ id, status }) {
   const width = (millis) => ({ width: `${(100 * millis) / (end - begin)}%` });
   return html`<section>
     <h2>Timeline</h2>
-    <${Table} label="Timeline" layout="even" rows=${activities} id=${(it) => `${it.kind} ${it.name}`} columns=${["Name", "Kind", "State", "Time", "Timeline"]}
+    <${Table} label="Timeline" layout="even" rows=${activities} id=${(it) => `${it.kind} ${it.name} ${it.state === "false"}`} columns=${["Name", "Kind", "State", "Time", "Timeline"]}
       cells=${(it) => {
         const millis = Math.max(0, endOf(it) - Date.parse(it.began));
         const label = it.began && `from ${date(it.began)}${it.ended ? ` to ${date(it.ended)}` : ""}`;

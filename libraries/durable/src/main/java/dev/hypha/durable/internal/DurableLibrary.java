@@ -52,6 +52,11 @@ public final class DurableLibrary implements Library {
             Kind.FLAG,
             "false",
             "Whether a signal with a field that looks misspelt blocks its call, instead of a warning.");
+    static final DeclaredKey STRICT_REPLAY = new DeclaredKey(
+            "durable.strict-replay",
+            Kind.FLAG,
+            "false",
+            "Whether a replay is blocked if a reply differs, or it continues as new before its last step.");
     static final DeclaredKey STORE_EXCEPTION_FIELDS = new DeclaredKey(
             "durable.store-exception-fields",
             Kind.FLAG,
@@ -83,6 +88,7 @@ public final class DurableLibrary implements Library {
                 LEASE,
                 RETENTION,
                 STRICT_SIGNALS,
+                STRICT_REPLAY,
                 STORE_EXCEPTION_FIELDS);
     }
 

@@ -11,6 +11,7 @@ import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Origin;
 import dev.hypha.durable.internal.data.Signals;
+import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.data.Timing;
 import dev.hypha.durable.internal.store.Inbox;
 import dev.hypha.durable.internal.store.Submissions;
@@ -47,7 +48,8 @@ record NodeSubmitter(DurableService service, Optional<Connection> connection) im
     NewCall newCall(String id, Call<?> call, Start start, List<String> ancestorLanes) {
         return new NewCall(
                 id,
-                EncodedCall.of(call, ancestorLanes, service.host()),
+                StoredOptions.withProgressTimeout(
+                        EncodedCall.of(call, ancestorLanes, service.host()), start.progressTimeout()),
                 Timing.of(start),
                 NewCall.laneOf(start),
                 new Origin(service.nodeId().name(), List.of(), service.host().currentTrace()));
@@ -99,6 +101,9 @@ record NodeSubmitter(DurableService service, Optional<Connection> connection) im
         if (start.limit().isPresent()) {
             throw Errors.badValue(
                     "'" + id + "' keeps its limit when it is rescheduled; give a Start without limitedBy");
+        } else if (start.progressTimeout().isPresent()) {
+            throw Errors.badValue(
+                    "'" + id + "' keeps its options when it is rescheduled; give a Start without progressTimeout");
         }
         return ask(new Request.Reschedule(id, Timing.of(start)));
     }

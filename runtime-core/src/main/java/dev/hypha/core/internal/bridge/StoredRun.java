@@ -24,6 +24,9 @@ public interface StoredRun {
     /// Receives a checkpoint, on the function's thread. Must not block.
     void checkpointed(ByteBuffer checkpoint);
 
+    /// Learns that the function has reported progress. Must not block.
+    void progressed();
+
     /// Receives the outcome, once. Must not block.
     void ended(Outcome<?> outcome);
 

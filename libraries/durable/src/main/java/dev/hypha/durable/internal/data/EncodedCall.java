@@ -169,6 +169,7 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
                 parts.add("on " + kind.readPlacement());
             }
             stored.timeout().ifPresent(time -> parts.add("within " + time));
+            stored.progressTimeout().ifPresent(time -> parts.add("progress timeout " + time));
             stored.retries().ifPresent(retries -> {
                 parts.add("up to " + retries.policy().attempts() + " attempts"
                         + (retries.evenAfterTimeout() ? ", also after a timeout" : "")

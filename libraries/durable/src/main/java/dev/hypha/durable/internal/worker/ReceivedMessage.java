@@ -67,12 +67,14 @@ record ReceivedMessage<T>(Parent parent, Waits.Key takenBy, String key, T value)
         } catch (IllegalArgumentException e) {
             throw parent.block("the stored reply to the " + this + " is damaged. Restore it, or cancel the call");
         }
-        if (comparison == ReplyComparison.DIFFERENT) {
+        if (comparison == ReplyComparison.DIFFERENT && !parent.run().context().strictReplay()) {
             parent.run().warnings().answeredDifferently(parent.run().claim(), key);
-        } else if (comparison == ReplyComparison.REVERSED) {
-            String change = stored.refusal().isPresent()
-                    ? "refused the " + this + ", which this code accepts"
-                    : "replied to the " + this + ", which this code refuses";
+        } else if (comparison != ReplyComparison.SAME) {
+            String now = comparison == ReplyComparison.DIFFERENT
+                    ? "answers differently, and durable.strict-replay is set"
+                    : given.refusal().isPresent() ? "refuses" : "accepts";
+            String change = (stored.refusal().isPresent() ? "refused the " : "replied to the ") + this
+                    + ", which this code " + now;
             throw parent.block("in '" + takenBy.name() + "' it has " + change
                     + ". Deploy code that gives the same answer there, and put the change under Durable.patched");
         }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// | take a message, end, or continue as new | a message of a topic that it reads | lose that message |
 /// | continue as new | a step, request or value after all that it has repeated | delete it, and do it again |
 ///
-/// The last row spares the step at which the workflow stands, which is the last entry: nothing is built on it yet, and
-/// the history cannot show whether the code has dropped it or put it off until the next run.
+/// Without `durable.strict-replay`, the last row spares the step at which the workflow stands. Nothing is built on it
+/// yet, and the history cannot show whether the code has dropped it or put it off until the next run.
 ///
 /// Other steps and messages that it owes at its end get a warning. The checks return why the run must be blocked.
 final class ReplayCheck {
@@ -152,7 +152,8 @@ final class ReplayCheck {
     }
 
     private boolean standsAt(History.Operation owedWork) {
-        return owedWork.kind().equals("step")
+        return !run.context().strictReplay()
+                && owedWork.kind().equals("step")
                 && owedBeyond().toList().getLast().operation().equals(owedWork);
     }
 

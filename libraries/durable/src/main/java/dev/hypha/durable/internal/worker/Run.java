@@ -325,7 +325,8 @@ public final class Run implements StoredRun {
 
     // ---- notes
 
-    void progressed() {
+    @Override
+    public void progressed() {
         progress.ifPresent(ProgressWatch::progressed);
     }
 
@@ -379,11 +380,8 @@ public final class Run implements StoredRun {
         boolean isLeaving = runs.isRetired() || context().host().isCutOff();
         Report report = chosen.orElseGet(
                 () -> new RunEnding(this, why == Stop.HAND_BACK, why == Stop.NONE && isLeaving).reportOf(outcome));
-        return context()
-                .cluster()
-                .restartCheck()
-                .map(it -> it.ended(this, report))
-                .orElse(report);
+        Optional<RestartCheck> check = context().cluster().restartCheck();
+        return check.map(it -> it.ended(this, report)).orElse(report);
     }
 
     private void end(Report report) {

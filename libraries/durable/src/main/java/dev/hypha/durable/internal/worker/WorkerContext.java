@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 /// @param concurrency how many calls run at once, without those that wait
 /// @param waitingBytes the heap for those that wait
 /// @param strictSignals whether a signal that looks misspelt blocks its call
+/// @param strictReplay whether differences that may be harmless block a replay
 /// @param storesExceptionFields empty if nobody has chosen: they are stored, with a warning
 public record WorkerContext(
         NodeId node,
@@ -29,6 +30,7 @@ public record WorkerContext(
         Duration lease,
         Duration retention,
         boolean strictSignals,
+        boolean strictReplay,
         Optional<Boolean> storesExceptionFields) {
 
     /// The node and its cluster, as far as a worker needs them.
