@@ -138,6 +138,16 @@ public interface DurableOperator {
         throw new UnsupportedOperationException("timeline");
     }
 
+    /// Copies a call with its history and all its steps, as they are at one moment. The copy contains arguments,
+    /// results and messages, so this needs the right to call each of their functions.
+    ///
+    /// @param id the call; for a step or a compensation, the copy also has the workflows above it
+    /// @return one line of JSON, which later releases can read too
+    /// @throws DurableException if the id is unknown, or a worker would have to send more than 16 MiB
+    default String export(String id) {
+        throw new UnsupportedOperationException("export");
+    }
+
     /// Counts the calls. In a large store the answer may be some seconds old.
     ///
     /// @return the numbers

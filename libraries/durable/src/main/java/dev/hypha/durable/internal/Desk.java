@@ -7,6 +7,7 @@ import dev.hypha.durable.Limit;
 import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Export;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Signals;
@@ -79,6 +80,17 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
         Queries.Ending ending = store().queries().ending(seq, storable(id)).orElseThrow(() -> Errors.unknown(id));
         rights.require(Permission.CALL, ending.function());
         return ending;
+    }
+
+    Export export(String id) {
+        CallRow row = row(id);
+        rights.require(Permission.CALL, row.kind().function());
+        Export export = store().exports().of(row);
+        export.calls().stream()
+                .map(Export.Call::function)
+                .distinct()
+                .forEach(function -> rights.require(Permission.CALL, function));
+        return export;
     }
 
     CallRow row(String id) {

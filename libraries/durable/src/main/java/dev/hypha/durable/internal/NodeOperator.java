@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 ///
 /// @param users those whose permissions are needed in addition
 record NodeOperator(DurableService service, List<Identity> users) implements DurableOperator {
+    /// An answer is one string of JSON, of which Jackson reads 20 million characters.
+    private static final int SENT_EXPORT_LENGTH_MAX = 16 << 20;
+
     private Requester requester() {
         return Requester.current(service).and(users);
     }
@@ -92,6 +95,13 @@ record NodeOperator(DurableService service, List<Identity> users) implements Dur
     @Override
     public Timeline timeline(String id) {
         return requester().ask(new Request.ReadTimeline(id), Timeline.class);
+    }
+
+    @Override
+    public String export(String id) {
+        Requester requester = requester();
+        int lengthMax = service.answersItself(requester.askers()) ? Integer.MAX_VALUE : SENT_EXPORT_LENGTH_MAX;
+        return requester.ask(new Request.ReadExport(id, lengthMax), String.class);
     }
 
     @Override

@@ -60,7 +60,8 @@ import java.util.TreeSet;
     @JsonSubTypes.Type(value = Request.ListPausedSchedules.class, name = "paused-schedules"),
     @JsonSubTypes.Type(value = Request.TriggerSchedule.class, name = "trigger-schedule"),
     @JsonSubTypes.Type(value = Request.BackfillSchedule.class, name = "backfill-schedule"),
-    @JsonSubTypes.Type(value = Request.RemoveSchedule.class, name = "remove-schedule")
+    @JsonSubTypes.Type(value = Request.RemoveSchedule.class, name = "remove-schedule"),
+    @JsonSubTypes.Type(value = Request.ReadExport.class, name = "export")
 })
 sealed interface Request<T> {
     /// Carries the request out.
@@ -95,6 +96,7 @@ sealed interface Request<T> {
                     Status _,
                     Describe _,
                     ReadTimeline _,
+                    ReadExport _,
                     ReadReply _,
                     ReadPublished _,
                     ListCalls _,
@@ -298,6 +300,13 @@ sealed interface Request<T> {
         @Override
         public DurableOperator.Timeline at(Desk desk) {
             return new Inspector(desk).timeline(id);
+        }
+    }
+
+    record ReadExport(String id, int lengthMax) implements Request<String> {
+        @Override
+        public String at(Desk desk) {
+            return desk.export(id).write(lengthMax);
         }
     }
 
