@@ -5,13 +5,14 @@ import dev.hypha.durable.internal.NodeWorkflowCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Replays [exported][DurableOperator#export] workflows with the code of a local runtime, and tells which of them a
 /// deployment of that code would block. For one thread.
 ///
 /// ```java
 /// try (LocalRuntime newCode = LocalRuntime.start(); WorkflowCheck check = WorkflowCheck.start(newCode)) {
-///     check.replay(operator.export("order/17")).forEach(System.out::println);
+///     check.replay(Durable.of(runtime).operator().export("order/17")).forEach(System.out::println);
 /// }
 /// ```
 ///
@@ -61,7 +62,16 @@ public interface WorkflowCheck extends AutoCloseable {
     /// @return the check
     /// @throws DurableException if the runtime has a store, or is connected to other nodes
     static WorkflowCheck start(DistributedRuntime runtime) {
-        return NodeWorkflowCheck.start(runtime);
+        return start(runtime, UnaryOperator.identity());
+    }
+
+    /// Like [#start(DistributedRuntime)], for workers whose options block more than those by default.
+    ///
+    /// @param runtime a single node with the new code and no store
+    /// @param strictness adds these options, as `DurableOptions::strictSignals` does
+    /// @return the check
+    static WorkflowCheck start(DistributedRuntime runtime, UnaryOperator<DurableOptions> strictness) {
+        return NodeWorkflowCheck.start(runtime, strictness);
     }
 
     /// Replays a workflow, also one that has ended, and the unfinished workflows among its steps on any level.

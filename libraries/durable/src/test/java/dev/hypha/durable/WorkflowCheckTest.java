@@ -85,7 +85,7 @@ class WorkflowCheckTest extends WithWorkers {
                         .functions(new ScriptsCatalogue())
                         .bind(Scripts.class, newCode)
                         .start();
-                WorkflowCheck check = WorkflowCheck.start(local)) {
+                WorkflowCheck check = WorkflowCheck.start(local, settings)) {
             return check.replay(export);
         }
     }
@@ -249,6 +249,21 @@ class WorkflowCheckTest extends WithWorkers {
         assertHas(same.warnings().toString(), "charge is broken");
         assertVerdict(Verdict.THROWS, "NumberFormatException", check(() -> "" + Integer.parseInt(step("open"))));
         assertVerdict(Verdict.THROWS, "NumberFormatException", check(() -> "" + Integer.parseInt("at once")));
+    }
+
+    record Approval(boolean approved) {}
+
+    @Test
+    void strictSignalsBlockAsOnAWorker() throws Exception {
+        start();
+        Callable<String> code = () -> signal("go") + Durable.current().await("approval", Approval.class, FOR_EVER);
+        submitParent("id", () -> signal("go") + signal("other"));
+        durable.signal("id", "approval", Map.of("aproved", true));
+        durable.signal("id", "go", "");
+        awaitRest("id", "'other'");
+        assertVerdict(Verdict.FITS, "it ends", check(code));
+        settings = DurableOptions::strictSignals;
+        assertVerdict(Verdict.BLOCKED, "'aproved'", check(code));
     }
 
     @Test

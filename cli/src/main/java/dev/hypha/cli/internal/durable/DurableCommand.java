@@ -50,7 +50,7 @@ abstract class DurableCommand extends ClusterCommand {
     }
 
     @Override
-    public final Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException {
         if (path.isPresent() && url.isPresent()) {
             throw wrong("--path and --url name two stores; give one");
         } else if ((username.isPresent() || passwordFile.isPresent()) && url.isEmpty()) {

@@ -22,6 +22,11 @@ public final class DurableGroup implements CommandGroup {
         return failure instanceof DurableException ? Optional.ofNullable(failure.getMessage()) : Optional.empty();
     }
 
+    @Override
+    public List<String> longRunning() {
+        return List.of("durable check");
+    }
+
     private static CommandLine durable(Surroundings surroundings, List<String> words) {
         return new CommandTree(words)
                 .add("status", _ -> new DurableViews.Status(surroundings))
@@ -30,6 +35,8 @@ public final class DurableGroup implements CommandGroup {
                 .add("describe", _ -> new DurableViews.Describe(surroundings))
                 .add("timeline", _ -> new DurableViews.Timeline(surroundings))
                 .add("query", _ -> new WorkflowCommands.Query(surroundings))
+                .add("export", _ -> new ExportCommand(surroundings))
+                .add("check", _ -> new CheckCommand(surroundings))
                 .add("retry", _ -> new DurableOrders.RetryFailed(surroundings))
                 .add("cancel", _ -> new DurableOrders.Cancel(surroundings))
                 .add("delete", _ -> new DurableOrders.Delete(surroundings))

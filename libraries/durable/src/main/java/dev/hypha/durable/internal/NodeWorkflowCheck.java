@@ -22,8 +22,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// The [WorkflowCheck] of a node. The node has no worker, so nothing runs there but what this class starts.
@@ -39,7 +41,7 @@ public final class NodeWorkflowCheck implements WorkflowCheck {
         this.context = context;
     }
 
-    public static WorkflowCheck start(DistributedRuntime runtime) {
+    public static WorkflowCheck start(DistributedRuntime runtime, UnaryOperator<DurableOptions> strictness) {
         NodeBridge node = NodeBridge.of(runtime);
         if (!runtime.self().runsCalls() || runtime.nodes().size() > 1) {
             throw ConfiguredStore.wrong("node " + runtime.self().id() + " is part of a cluster, and a check of"
@@ -47,8 +49,9 @@ public final class NodeWorkflowCheck implements WorkflowCheck {
         }
         ScratchStore scratch = ScratchStore.create();
         try {
-            DurableService service = DurableService.start(
-                    runtime, DurableOptions.sqlite(scratch.file()).concurrency(0));
+            DurableOptions options = DurableOptions.sqlite(scratch.file()).concurrency(0);
+            Map<String, String> settings = strictness.apply(options).settings();
+            DurableService service = DurableService.start(runtime, options);
             return new NodeWorkflowCheck(
                     scratch,
                     new WorkerContext(
@@ -61,7 +64,7 @@ public final class NodeWorkflowCheck implements WorkflowCheck {
                             Long.MAX_VALUE,
                             PATIENCE,
                             PATIENCE,
-                            false,
+                            Boolean.parseBoolean(settings.get(DurableLibrary.STRICT_SIGNALS.text())),
                             Optional.of(false)));
         } catch (RuntimeException e) {
             scratch.close();
