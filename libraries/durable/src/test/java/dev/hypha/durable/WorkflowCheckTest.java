@@ -64,7 +64,7 @@ class WorkflowCheckTest extends WithWorkers {
                 next.refuse("too much");
             } else {
                 sum += next.value();
-                next.reply(sum);
+                next.reply(edit.equals("other reply") ? "the sum is " + sum : sum);
             }
         }
         return edit.equals("shorter loop that continues") ? own.continueAsNew(repeatable("next")) : "" + sum;
@@ -139,6 +139,31 @@ class WorkflowCheckTest extends WithWorkers {
                 assertEquals("301", join("id"));
             }
         }
+    }
+
+    @Test
+    void theWarningsAreThoseOfTheDeployment() throws Exception {
+        openAccount();
+        assertEquals(List.of(), check(() -> account("none")).warnings());
+        assertHas(check(() -> account("added step")).warnings().toString(), "HYP-DUR-028", "the step 'audit'");
+        assertHas(check(() -> account("other reply")).warnings().toString(), "HYP-DUR-035", "the message 'a'");
+        List<String> warnings = check(() -> account("removed step")).warnings();
+        assertEquals(1, warnings.size(), warnings::toString);
+        try (Warnings log = new Warnings()) {
+            release("id", () -> account("removed step"));
+            durable.send("id", "book", "d", 1);
+            log.await(warnings.getFirst());
+        }
+    }
+
+    @Test
+    void strictReplayBlocksAsOnAWorker() throws Exception {
+        settings = DurableOptions::strictReplay;
+        openAccount();
+        Result result = check(() -> account("other reply"));
+        assertVerdict(Verdict.BLOCKED, "durable.strict-replay", result);
+        release("id", () -> account("other reply"));
+        awaitReason("id", "it is blocked: " + result.message());
     }
 
     @Test

@@ -67,6 +67,9 @@ final class CheckCommand extends DurableCommand {
     @Option(names = "--fail-undecided", description = "Also fail if a history could not be replayed to its end.")
     private boolean failsUndecided;
 
+    @Option(names = "--strict-replay", description = "Block what workers with durable.strict-replay block.")
+    private boolean isStrict;
+
     /// @param leftOut the ids of the calls that could not be exported
     private record Report(List<Result> calls, List<String> leftOut) {}
 
@@ -116,7 +119,7 @@ final class CheckCommand extends DurableCommand {
         settings.forEach(builder::setting);
         List<Result> results = new ArrayList<>();
         try (LocalRuntime newCode = (runsSetups ? builder.setupsOnClassPath() : builder).start();
-                WorkflowCheck check = WorkflowCheck.start(newCode)) {
+                WorkflowCheck check = WorkflowCheck.start(newCode, it -> isStrict ? it.strictReplay() : it)) {
             Report report = new Report(results, source.replay(check, results::add));
             print(report, () -> describe(report));
             return report.leftOut.isEmpty() && results.stream().noneMatch(this::fails) ? OK : NOT_WELL;

@@ -96,7 +96,7 @@ class CheckCommandTest {
         assertSaid(1, cluster.as("admin", "durable", "check", "-o", "json"), "\"verdict\" : \"blocked\"", "leftOut");
 
         edit = "name";
-        assertSaid(0, cluster.as("admin", "durable", "check"), "undecided: HYP-DUR-045");
+        assertSaid(0, cluster.as("admin", "durable", "check"), "undecided: HYP-DUR-045", "warning: HYP-DUR-028");
         assertSaid(1, cluster.as("admin", "durable", "check", "--fail-undecided"), "undecided 2");
     }
 

@@ -65,6 +65,7 @@ public final class NodeWorkflowCheck implements WorkflowCheck {
                             PATIENCE,
                             PATIENCE,
                             Boolean.parseBoolean(settings.get(DurableLibrary.STRICT_SIGNALS.text())),
+                            Boolean.parseBoolean(settings.get(DurableLibrary.STRICT_REPLAY.text())),
                             Optional.of(false)));
         } catch (RuntimeException e) {
             scratch.close();

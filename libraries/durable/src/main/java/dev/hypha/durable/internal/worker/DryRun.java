@@ -37,6 +37,7 @@ public final class DryRun {
         this.store = context.open();
         this.runs = new Runs(context, alarm);
         this.run = new Run(runs, 0, claim, new Claimer.Code(function, Optional.empty()), runs.takeFreeSlots());
+        runs.warnings().sendReplayWarningsTo(warnings::add);
     }
 
     public Finding replay(Duration patience) throws InterruptedException {

@@ -14,7 +14,9 @@ import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
+import org.slf4j.helpers.MessageFormatter;
 
 /// Warns of what functions may not expect of durable calls. Thread safe.
 final class RunWarnings {
@@ -24,8 +26,19 @@ final class RunWarnings {
     /// The functions and classes that were reported.
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
+    private volatile Consumer<String> replayWarnings = LOG::warn;
+
     RunWarnings(WorkerContext context) {
         this.context = context;
+    }
+
+    /// Takes the warnings about replays out of the log.
+    void sendReplayWarningsTo(Consumer<String> receiver) {
+        replayWarnings = receiver;
+    }
+
+    private void warnOfReplay(String pattern, Object... values) {
+        replayWarnings.accept(MessageFormatter.basicArrayFormat(pattern, values));
     }
 
     /// Called by the function's thread before it waits.
@@ -73,7 +86,7 @@ final class RunWarnings {
 
     /// @param doubt such as `'aproved' instead of 'approved'`
     void doubted(Claim claim, String signal, String doubt) {
-        LOG.warn(
+        warnOfReplay(
                 "HYP-DUR-026 the durable call '{}' of {} has read the signal '{}', which has the field {}. The first is ignored, and the second stays unset. If that is a mistake, correct the sender; durable.strict-signals would block the call",
                 claim.id(),
                 claim.call().kind().function(),
@@ -84,7 +97,7 @@ final class RunWarnings {
     void addedInPast(Claim claim, History.Operation added, History.Operation newest) {
         String function = claim.call().kind().function();
         if (reported.add("added " + added.kind() + " " + claim.call().kind().unit() + " of " + function)) {
-            LOG.warn(
+            warnOfReplay(
                     "HYP-DUR-028 the workflow '{}' of {} runs {} at a place that it had passed: its history goes on to {}. If new code must not apply to the past, put it under Durable.patched",
                     claim.id(),
                     function,
@@ -97,7 +110,7 @@ final class RunWarnings {
     void leftBehind(Claim claim, String entry) {
         String function = claim.call().kind().function();
         if (reported.add("left behind " + claim.call().kind().unit() + " by " + function)) {
-            LOG.warn(
+            warnOfReplay(
                     "HYP-DUR-034 the workflow '{}' of {} has come to its end without {}. If the code must still count that, keep it under !Durable.patched",
                     claim.id(),
                     function,
@@ -108,7 +121,7 @@ final class RunWarnings {
     void answeredDifferently(Claim claim, String key) {
         String function = claim.call().kind().function();
         if (reported.add("other answer " + claim.call().kind().unit() + " by " + function)) {
-            LOG.warn(
+            warnOfReplay(
                     "HYP-DUR-035 the workflow '{}' of {} answers the message '{}' differently than before. The stored answer counts. If the code now calculates or decides otherwise, check the workflow's state, and put the change under Durable.patched",
                     claim.id(),
                     function,
