@@ -6,6 +6,7 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +16,9 @@ import java.util.Optional;
 public final class RevocationLists {
     /// The extension with the number of a list (RFC 5280, section 5.2.3).
     private static final String OID_NUMBER = "2.5.29.20";
+
+    /// The extension that identifies the key which has signed a list (RFC 5280, section 5.2.1).
+    private static final String OID_KEY = "2.5.29.35";
 
     /// Two lists may have been issued in the same second; then the number decides.
     private static final Comparator<X509CRL> BY_AGE =
@@ -64,6 +68,40 @@ public final class RevocationLists {
             }
         }
         return List.copyOf(merged);
+    }
+
+    /// Finds the lists whose revocations would be lost because older lists of the same authority replace them.
+    ///
+    /// @param known the lists so far
+    /// @param next the lists that replace them; an authority that has none here was removed on purpose
+    /// @param authorities identify the signer of lists that do not name its key
+    /// @return some of `known`
+    public static List<X509CRL> rolledBack(
+            List<X509CRL> known, List<X509CRL> next, Collection<X509Certificate> authorities) {
+        return known.stream()
+                .filter(list -> isRolledBack(
+                        list,
+                        next.stream()
+                                .filter(each -> haveOneSigner(list, each, authorities))
+                                .toList()))
+                .toList();
+    }
+
+    private static boolean isRolledBack(X509CRL list, List<X509CRL> successors) {
+        return !successors.isEmpty()
+                && successors.stream().allMatch(each -> BY_AGE.compare(each, list) < 0)
+                && list.getRevokedCertificates() != null
+                && list.getRevokedCertificates().stream()
+                        .anyMatch(entry -> successors.stream()
+                                .allMatch(each -> each.getRevokedCertificate(entry.getSerialNumber()) == null));
+    }
+
+    /// A node may not have the certificate of an intermediate authority, so the id of the key counts too.
+    private static boolean haveOneSigner(X509CRL one, X509CRL other, Collection<X509Certificate> authorities) {
+        byte[] key = one.getExtensionValue(OID_KEY);
+        return one.getIssuerX500Principal().equals(other.getIssuerX500Principal())
+                && ((key != null && Arrays.equals(key, other.getExtensionValue(OID_KEY)))
+                        || authorities.stream().anyMatch(each -> isOf(one, each) && isOf(other, each)));
     }
 
     /// The number of a list.

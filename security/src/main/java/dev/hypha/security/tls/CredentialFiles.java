@@ -6,6 +6,7 @@ import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509CRL;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,7 +26,8 @@ import org.slf4j.Logger;
 /// as Kubernetes does. A change takes effect when two successive reads find the same content, and only if key,
 /// certificate and roots match. Otherwise it is ignored with one warning for each change (`HYP-SEC-015`), and the
 /// last valid set stays in use. A part that cannot be used does not delay the others, so a revocation takes effect
-/// even if a certificate is broken.
+/// even if a certificate is broken. A revocation list stays in force, with a warning (`HYP-SEC-017`), if an older
+/// one of the same authority replaces it.
 ///
 /// Thread-safe.
 public final class CredentialFiles implements CredentialSource {
@@ -170,6 +172,14 @@ public final class CredentialFiles implements CredentialSource {
         }
         if (problem != null) {
             LOG.warn("{} {} keeps {}: {}", UNUSABLE, self, kept(before, chosen), problem);
+        }
+        for (X509CRL list : reading.rolledBack(before)) {
+            LOG.warn(
+                    "HYP-SEC-017 {} keeps the revocation list of '{}' from {}, because its file now has an older one"
+                            + " that revokes less; put the newest list there, or a restart admits revoked members",
+                    self,
+                    list.getIssuerX500Principal().getName(),
+                    list.getThisUpdate().toInstant());
         }
         if (chosen.equals(before)) {
             return null;

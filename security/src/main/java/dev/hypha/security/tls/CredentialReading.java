@@ -1,6 +1,7 @@
 package dev.hypha.security.tls;
 
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.security.internal.RevocationLists;
 import dev.hypha.security.pem.Passphrase;
 import dev.hypha.security.pem.Pem;
 import dev.hypha.security.pem.PemFiles;
@@ -102,10 +103,19 @@ final class CredentialReading {
                 key.orElseThrow(), chain.orElseThrow(), roots.orElseThrow(), revocations.orElseThrow());
     }
 
+    /// The previous lists that stay in force, because the file now has older ones that revoke less.
+    List<X509CRL> rolledBack(TlsCredentials before) {
+        List<X509Certificate> authorities = new ArrayList<>(before.roots());
+        authorities.addAll(before.chain());
+        return RevocationLists.rolledBack(before.revocations(), revocations.orElse(List.of()), authorities);
+    }
+
     /// Combinations of new and previous parts, those with more new parts first. The last has the previous key and
     /// roots.
     List<TlsCredentials> choices(TlsCredentials before) {
-        List<X509CRL> lists = revocations.orElse(before.revocations());
+        // The older lists count too: if the authority's clock was set back, they have the latest revocations.
+        List<X509CRL> lists = new ArrayList<>(revocations.orElse(before.revocations()));
+        lists.addAll(rolledBack(before));
         boolean hasKey = key.isPresent() && chain.isPresent();
         PrivateKey newKey = hasKey ? key.get() : before.key();
         List<X509Certificate> newChain = hasKey ? chain.get() : before.chain();
