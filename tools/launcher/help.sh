@@ -117,6 +117,7 @@ no process or file remains.
   --nodes N          how many workers, 1 to 16 (default 3)
   --port PORT        the port of the console (default 7100, or any free one if that is taken)
   --no-load          start no tasks
+  --shared           let every user of this machine connect, and run code as you
 END
 }
 

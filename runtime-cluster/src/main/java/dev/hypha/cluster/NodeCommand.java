@@ -3,6 +3,7 @@ package dev.hypha.cluster;
 import dev.hypha.DrainReport;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.core.Observation;
+import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.ErrorGuard;
@@ -195,6 +196,7 @@ public final class NodeCommand implements Callable<Integer> {
         ErrorGuard.whenFatal(this::giveUp);
         new ThrashingExit(ThrashingExit.PERIOD).start();
         noteUnsetSections(configured);
+        warnIfOpenToOtherUsers(runtime, configured);
         sayReady(runtime);
         DrainReport report = leftByItself(runtime); // a signal runs the shutdown hook instead
         if (!signalled) {
@@ -280,6 +282,21 @@ public final class NodeCommand implements Callable<Integer> {
             if (keys.stream().noneMatch(key -> key.startsWith(library.section() + "."))) {
                 library.noteIfUnset().ifPresent(NodeLog.of(NodeCommand.class)::info);
             }
+        }
+    }
+
+    /// An insecure node has a warning of its own, which says more.
+    private static void warnIfOpenToOtherUsers(ClusterRuntime runtime, ClusterConfig configured) {
+        if (runtime.security() instanceof PlaintextSecurity plaintext
+                && plaintext.socketCheck().isEmpty()
+                && !configured.network().insecure()
+                && runtime.endpoint().orElse(null) instanceof Endpoint.Tcp endpoint) {
+            NodeLog.of(NodeCommand.class)
+                    .warn(
+                            "HYP-SEC-040 every user of this machine can run code through node {} at {}; if you share"
+                                    + " the machine, listen on a Unix socket or use certificates",
+                            runtime.self().id(),
+                            endpoint);
         }
     }
 

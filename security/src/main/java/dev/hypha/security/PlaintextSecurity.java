@@ -1,6 +1,7 @@
 package dev.hypha.security;
 
 import java.net.InetAddress;
+import java.util.Optional;
 
 /// Uses no encryption and no authentication. For nodes on one machine.
 ///
@@ -9,16 +10,32 @@ import java.net.InetAddress;
 /// every other peer is [Identity#ANONYMOUS].
 public final class PlaintextSecurity implements SecurityProvider {
     private final boolean insecure;
+    private final Optional<SocketCheck> socketCheck;
 
-    private PlaintextSecurity(boolean insecure) {
+    private PlaintextSecurity(boolean insecure, Optional<SocketCheck> socketCheck) {
         this.insecure = insecure;
+        this.socketCheck = socketCheck;
     }
 
-    /// Allows plaintext only on loopback.
+    /// Allows plaintext only on loopback. Every user of this machine can connect over TCP.
     ///
     /// @return the provider
     public static PlaintextSecurity loopbackOnly() {
-        return new PlaintextSecurity(false);
+        return new PlaintextSecurity(false, Optional.empty());
+    }
+
+    /// Allows plaintext only on loopback, and only with processes of this process's user. It asks the operating system
+    /// for each TCP connection, by `/proc/net` or `lsof`, so peers need no setting.
+    ///
+    /// @return the provider
+    /// @throws SecurityRefusal if the system has neither, as on Windows (`HYP-SEC-039`)
+    public static PlaintextSecurity ownUserOnly() {
+        SocketCheck check = OwnUserCheck.ofThisSystem()
+                .orElseThrow(() -> new SecurityRefusal(
+                        "HYP-SEC-039",
+                        "this system does not say which user is at the other end of a TCP connection, by /proc/net or"
+                                + " lsof; use certificates to keep other users out"));
+        return new PlaintextSecurity(false, Optional.of(check));
     }
 
     /// Allows plaintext on any network. Everyone who can reach a port can run any function, and everyone on the
@@ -26,7 +43,12 @@ public final class PlaintextSecurity implements SecurityProvider {
     ///
     /// @return the provider
     public static PlaintextSecurity insecure() {
-        return new PlaintextSecurity(true);
+        return new PlaintextSecurity(true, Optional.empty());
+    }
+
+    @Override
+    public Optional<SocketCheck> socketCheck() {
+        return socketCheck;
     }
 
     @Override

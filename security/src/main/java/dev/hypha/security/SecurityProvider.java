@@ -1,6 +1,7 @@
 package dev.hypha.security;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +84,25 @@ public interface SecurityProvider {
     /// @return empty for plaintext
     default Optional<Encryption> encryption() {
         return Optional.empty();
+    }
+
+    /// A check of each TCP connection that may block, unlike the methods of this interface.
+    ///
+    /// @return empty by default
+    default Optional<SocketCheck> socketCheck() {
+        return Optional.empty();
+    }
+
+    /// Checks a TCP connection, accepted or dialled, before anything is read from it. Called on a thread of its own.
+    @FunctionalInterface
+    interface SocketCheck {
+        /// Checks one connection.
+        ///
+        /// @param local this end
+        /// @param remote the other end
+        /// @throws SecurityRefusal if the connection is not allowed
+        /// @throws InterruptedException if interrupted while waiting
+        void check(InetSocketAddress local, InetSocketAddress remote) throws InterruptedException;
     }
 
     /// Creates the TLS engine of each new connection. Called every time, so that new keys need no restart.

@@ -8,11 +8,11 @@ import dev.hypha.console.ConsoleBuilder;
 import dev.hypha.console.Tokens;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.samples.workers.QuietLog;
+import dev.hypha.security.SecurityRefusal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +46,9 @@ public final class Dev implements Callable<Integer> {
 
     @Option(names = "--alerts", paramLabel = "FILE", description = "The receivers and thresholds of alerts.")
     private Optional<Path> alerts = Optional.empty();
+
+    @Option(names = "--shared", description = "Let every user of this machine connect, and run code as you.")
+    private boolean shared;
 
     private Dev() {}
 
@@ -94,11 +97,13 @@ public final class Dev implements Callable<Integer> {
 
     private void run(List<DevUnits.Watched> watched, AlertSettings settings) throws IOException, InterruptedException {
         System.out.println("Starting " + Finding.text(nodes, "worker") + " ...");
-        DevCluster cluster = DevCluster.start(nodes);
+        DevAccess access = access();
+        DevCluster cluster = DevCluster.start(nodes, access);
         ClusterRuntime runtime = ClusterRuntime.builder()
                 .cluster(DevCluster.NAME)
                 .node("console")
                 .client()
+                .security(access.security())
                 .peers(cluster.endpoints())
                 .connectTimeout(Duration.ofMinutes(1))
                 .start();
@@ -110,7 +115,7 @@ public final class Dev implements Callable<Integer> {
         System.out.printf("%n  %s#token=%s%n%n", console.address(), token);
         System.out.println(
                 "Open this address. The screen 'Dev cluster' has a button that kills a node. Ctrl-C ends everything.");
-        Path key = Files.createDirectories(cluster.folder()).resolve("deploy.key");
+        Path key = cluster.folder().resolve("deploy.key");
         cluster.key().write(key);
         System.out.println("Commands reach it with --cluster " + DevCluster.NAME + " --peer " + cluster.endpoints()[0]
                 + ", and deploy with --deploy-key " + key);
@@ -121,6 +126,19 @@ public final class Dev implements Callable<Integer> {
             new CountDownLatch(1).await();
         } else {
             ShopLoad.run(runtime, cluster.folder());
+        }
+    }
+
+    private DevAccess access() {
+        if (shared) {
+            return DevAccess.ALL_USERS;
+        }
+        try {
+            var _ = DevAccess.OWN_USER.security();
+            return DevAccess.OWN_USER;
+        } catch (SecurityRefusal e) {
+            System.err.println("hypha: warning: every user of this machine can run code as you: " + e.getMessage());
+            return DevAccess.ALL_USERS;
         }
     }
 

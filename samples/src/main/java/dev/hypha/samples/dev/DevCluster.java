@@ -21,16 +21,24 @@ final class DevCluster {
 
     private final DeployKey key = DeployKey.generate();
 
-    private DevCluster() {}
+    private final DevAccess access;
+
+    private DevCluster(DevAccess access) {
+        this.access = access;
+    }
 
     /// Starts the workers, and does not wait for them.
-    static DevCluster start(int nodes) throws IOException {
-        DevCluster cluster = new DevCluster();
+    static DevCluster start(int nodes, DevAccess access) throws IOException {
+        DevCluster cluster = new DevCluster(access);
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::end));
         for (int i = 0; i < nodes; i++) {
-            cluster.workers.add(cluster.key.publicKey(), cluster.folder.toString());
+            cluster.workers.add(cluster.workerArguments());
         }
         return cluster;
+    }
+
+    private String[] workerArguments() {
+        return new String[] {access.name(), key.publicKey(), folder.toString()};
     }
 
     String[] endpoints() throws IOException, InterruptedException {
@@ -60,7 +68,7 @@ final class DevCluster {
     /// Starts a worker again at its former address, unless it runs.
     synchronized void restart(String name) throws IOException, InterruptedException {
         if (!named(name).isAlive()) {
-            workers.replace(named(name), key.publicKey(), folder.toString());
+            workers.replace(named(name), workerArguments());
         }
     }
 

@@ -21,15 +21,21 @@ final class DevNode {
 
     /// Runs the worker.
     ///
-    /// @param arguments the options of `hypha node`, then the public key for units, and the temporary folder
-    public static void main(String[] arguments) {
+    /// @param arguments the options of `hypha node`, then a [DevAccess], the key for units, and the folder
+    public static void main(String[] arguments) throws IOException {
         List<String> options = new ArrayList<>(List.of(arguments));
         Path folder = Path.of(options.removeLast());
+        String key = options.removeLast();
+        DevAccess access = DevAccess.valueOf(options.removeLast());
+        access.createFolder(folder);
         Thread.ofPlatform().daemon().name("parent").start(() -> endWithInput(folder));
         Map<String, String> settings =
                 new HashMap<>(Map.of("HYPHA_COORDINATION_ALGORITHM", "single", "HYPHA_COORDINATION_MEMBERS", FIRST));
         settings.put("HYPHA_DURABLE_PATH", folder.resolve("durable.db").toString());
-        settings.put("HYPHA_UNITS_TRUSTED_KEYS", options.removeLast());
+        settings.put("HYPHA_UNITS_TRUSTED_KEYS", key);
+        if (access == DevAccess.OWN_USER) {
+            settings.put("HYPHA_METRICS_LISTEN", "off"); // that port asks for no token
+        }
         settings.put(
                 "HYPHA_UNITS_FOLDER",
                 folder.resolve("units-" + options.get(options.indexOf("--name") + 1))
@@ -47,7 +53,8 @@ final class DevNode {
                     "HYPHA_ROLLOUT_SETTINGS",
                     "folder=" + folder));
         }
-        System.exit(new CommandLine(new NodeCommand(settings)).execute(options.toArray(String[]::new)));
+        NodeCommand command = new NodeCommand(settings, builder -> builder.security(access.security()));
+        System.exit(new CommandLine(command).execute(options.toArray(String[]::new)));
     }
 
     private static void endWithInput(Path folder) {

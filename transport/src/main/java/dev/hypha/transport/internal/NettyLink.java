@@ -1,6 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.security.PeerEvidence;
+import dev.hypha.security.SecurityProvider.SocketCheck;
 import dev.hypha.spi.internal.BugRecord;
 import dev.hypha.spi.internal.ErrorGuard;
 import hypha.shaded.io.netty.buffer.ByteBuf;
@@ -24,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -44,6 +46,8 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements SocketLink
     private final boolean directWrites;
     private final String address;
     private final FrameConnection connection;
+    private final Optional<SocketCheck> socketCheck;
+    private final SocketGate gate = new SocketGate();
     private volatile EventLoop loop;
     private LinkReader reader;
     /// Whether it is between two event loops.
@@ -59,6 +63,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements SocketLink
         this.tls = tls;
         this.directWrites = setup.options().directWrites();
         this.address = address;
+        this.socketCheck = setup.security().socketCheck();
         this.connection = new FrameConnection(this, setup);
         this.reader = connection.reader();
         if (tls == null) {
@@ -83,6 +88,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements SocketLink
             direct = DirectWriter.of(unix.fd());
         }
         NettyIo.limitUnsentBytes(channel);
+        socketCheck.ifPresent(check -> gate.start(channel, check));
         connection.opened();
     }
 
@@ -239,6 +245,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements SocketLink
 
     @Override
     public PeerEvidence evidence() {
+        gate.pass();
         SocketAddress remote = channel.remoteAddress();
         if (remote instanceof InetSocketAddress inet) {
             return new PeerEvidence.Network(inet.getAddress(), certificates());
