@@ -1,6 +1,7 @@
 package dev.hypha.checkpoint;
 
 import dev.hypha.checkpoint.spi.SealedPiece;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Queue;
@@ -121,7 +121,7 @@ final class DiskWriter {
     }
 
     private static FileChannel open(Path file) throws IOException {
-        return FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        return StoreFiles.createFile(file);
     }
 
     /// Some file systems, such as those in memory, already refuse to open the file.
@@ -130,8 +130,7 @@ final class DiskWriter {
             return Optional.empty();
         }
         try {
-            return Optional.of(FileChannel.open(
-                    file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, PAST_CACHE.orElseThrow()));
+            return Optional.of(StoreFiles.createFile(file, PAST_CACHE.orElseThrow()));
         } catch (NoSuchFileException | FileAlreadyExistsException e) {
             throw e;
         } catch (IOException | UnsupportedOperationException e) {

@@ -4,6 +4,7 @@ import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.checkpoint.spi.SealedPiece;
 import dev.hypha.checkpoint.spi.SealedStore;
 import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
@@ -56,7 +57,7 @@ public final class FileCheckpointStore extends SealedStore {
         this.disk = new DiskWriter(directory);
     }
 
-    /// Opens a store. Creates the directory if it is missing.
+    /// Opens a store. Creates the directory if it is missing. What it creates is closed to users outside its group.
     ///
     /// @param directory contains the files
     /// @return the store
@@ -67,7 +68,7 @@ public final class FileCheckpointStore extends SealedStore {
     static FileCheckpointStore open(Path directory, FileOperations files) {
         Path absolute = directory.toAbsolutePath().normalize();
         try {
-            Files.createDirectories(absolute);
+            StoreFiles.createFolder(absolute);
             StaleTemporaryFiles.delete(absolute, files);
             return new FileCheckpointStore(absolute, files);
         } catch (IOException e) {

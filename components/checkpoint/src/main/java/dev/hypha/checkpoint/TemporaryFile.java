@@ -2,6 +2,7 @@ package dev.hypha.checkpoint;
 
 import dev.hypha.checkpoint.spi.SealedPiece;
 import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ record TemporaryFile(Path temporary, Path file, FileChannel channel) {
 
     private static TemporaryFile writeBeside(DiskWriter disk, Path file, SealedPiece piece) throws IOException {
         Path folder = parent(file);
-        AtomicFiles.createFolders(folder);
+        StoreFiles.createFolder(folder);
         Path temporary = folder.resolve(PREFIX + UUID.randomUUID());
         return new TemporaryFile(temporary, file, disk.write(temporary, piece));
     }

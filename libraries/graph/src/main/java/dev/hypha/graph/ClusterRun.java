@@ -6,6 +6,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.spi.StableHash;
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.NodeFolder;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -103,7 +104,7 @@ public final class ClusterRun {
 
     /// Writes the graph to a folder that is named after the run, unless that exists.
     private Path store(Path folder, String key, GraphSource graph) throws IOException {
-        Path draft = Files.createDirectories(folder.resolve("." + UUID.randomUUID()));
+        Path draft = StoreFiles.createFolder(folder.resolve("." + UUID.randomUUID()));
         try {
             long hash = StableHash.of(key + " " + algorithm + new TreeMap<>(parameters) + execution + graph.directed())
                     + write(graph, draft);

@@ -120,11 +120,13 @@ public final class AtomicFiles {
     }
 
     /// Creates a folder with its missing parents, and flushes their names. Others may create them at the same time.
-    public static Path createFolders(Path folder) throws IOException {
+    ///
+    /// @param attributes for the folder itself, not for its parents
+    public static Path createFolders(Path folder, FileAttribute<?>... attributes) throws IOException {
         if (!Files.isDirectory(folder)) {
             Path parent = createFolders(folderOf(folder));
             try {
-                Files.createDirectory(folder);
+                Files.createDirectory(folder, attributes);
             } catch (FileAlreadyExistsException e) {
                 if (!Files.isDirectory(folder)) {
                     throw new NotDirectoryException(folder.toString());

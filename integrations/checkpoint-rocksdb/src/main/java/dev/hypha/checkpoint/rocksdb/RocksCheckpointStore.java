@@ -6,6 +6,7 @@ import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.spi.SealedPiece;
 import dev.hypha.checkpoint.spi.SealedStore;
 import dev.hypha.spi.internal.NativeLibraries;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public final class RocksCheckpointStore extends SealedStore {
         RocksCheckpointStore store =
                 new RocksCheckpointStore(directory.toAbsolutePath().normalize());
         try {
-            Files.createDirectories(store.directory);
+            StoreFiles.createFolder(store.directory);
             store.refuseFilesOfOthers();
             store.database = store.openDatabase();
         } catch (IOException e) {

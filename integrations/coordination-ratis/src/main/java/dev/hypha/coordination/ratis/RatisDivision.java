@@ -6,6 +6,7 @@ import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.GroupState;
 import dev.hypha.coordination.spi.Replica;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -257,7 +258,7 @@ final class RatisDivision<C, R> {
     /// Returns why the disk has no room for two segments, or empty.
     private Optional<String> probeDisk() {
         try (FileChannel probe = FileChannel.open(
-                Files.createDirectories(context.folder()).resolve("probe"),
+                StoreFiles.createFolder(context.folder()).resolve("probe"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {

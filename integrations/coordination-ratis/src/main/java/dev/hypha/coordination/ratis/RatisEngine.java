@@ -6,13 +6,13 @@ import dev.hypha.coordination.spi.Group;
 import dev.hypha.coordination.spi.GroupState;
 import dev.hypha.coordination.spi.Replica;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.StoreFiles;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ final class RatisEngine implements ConsensusEngine {
         try {
             context.security()
                     .checkListen(InetAddress.getByName(context.listen().host()));
-            Files.createDirectories(context.folder());
+            StoreFiles.createFolder(context.folder());
             RaftProperties properties = RatisProperties.of(context);
             // Ratis would open every group that it finds, and fail as a whole if one is damaged.
             RaftServerConfigKeys.setStorageDir(

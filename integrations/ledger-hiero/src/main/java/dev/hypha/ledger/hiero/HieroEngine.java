@@ -26,12 +26,12 @@ import dev.hypha.ledger.LedgerException;
 import dev.hypha.ledger.Member;
 import dev.hypha.ledger.Roster;
 import dev.hypha.ledger.spi.LedgerEngine;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -99,7 +99,7 @@ final class HieroEngine implements LedgerEngine, ExecutionLayer {
         Path folder = context.folder();
         InetSocketAddress bind = bindIn(known);
         try {
-            Files.createDirectories(folder);
+            StoreFiles.createFolder(folder);
             // Hiero would only log that its address is taken.
             new ServerSocket(bind.getPort(), 1, InetAddress.getByName(bind.getHostString())).close();
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.Digest;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.StoreFiles;
 import dev.hypha.units.UnitException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,7 +59,7 @@ final class UnitFolder {
     static UnitFolder open(Optional<Path> configured) {
         try {
             Path root = configured.isPresent()
-                    ? Files.createDirectories(configured.get().toAbsolutePath())
+                    ? StoreFiles.createFolder(configured.get().toAbsolutePath())
                     : Files.createTempDirectory("hypha-units");
             FileChannel lock =
                     FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -95,7 +96,7 @@ final class UnitFolder {
         if (!lock.isOpen()) {
             throw new IOException("the node is closed");
         }
-        return AtomicFiles.createFolders(root.resolve(name));
+        return StoreFiles.createFolder(root.resolve(name));
     }
 
     UnitException trouble(IOException cause) {

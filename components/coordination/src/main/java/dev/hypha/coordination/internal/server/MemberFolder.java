@@ -7,6 +7,7 @@ import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -66,7 +67,7 @@ public final class MemberFolder implements AutoCloseable {
 
     static MemberFolder open(Path folder, NodeId node) {
         try {
-            Files.createDirectories(folder);
+            StoreFiles.createFolder(folder);
             FileChannel lock =
                     FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             try {

@@ -2,15 +2,18 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.spi.internal.NativeLibraries;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -22,6 +25,7 @@ import org.sqlite.SQLiteJDBCLoader;
 /// each, because SQLite's own lock is found by polling.
 final class SqliteDatabase extends Database {
     private static final Duration OPEN_PAUSE = Duration.ofMillis(20);
+    private static final String SQLITE_MODE = "rw-r--r--";
 
     private final Guarded writer;
     private final Guarded reader;
@@ -49,6 +53,7 @@ final class SqliteDatabase extends Database {
             if (folder != null && !Files.isDirectory(folder)) {
                 Files.createDirectories(folder);
             }
+            createIfMissing(absolute);
             Connection writer = connect(absolute);
             try {
                 return new SqliteDatabase(absolute.toString(), writer, connect(absolute));
@@ -60,6 +65,23 @@ final class SqliteDatabase extends Database {
             throw Errors.unavailable("the folder of " + absolute + " cannot be created (" + e + ")");
         } catch (SQLException e) {
             throw SqlErrors.of(absolute.toString(), e);
+        }
+    }
+
+    /// SQLite would let all users read a new file. It gives `-wal` and `-shm` the mode of the file.
+    ///
+    /// Synchronized, because closing the file would release the locks of another thread's connection.
+    private static synchronized void createIfMissing(Path file) {
+        if (Files.notExists(file)) {
+            try {
+                Files.newByteChannel(
+                                file,
+                                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+                                StoreFiles.attributes(file, SQLITE_MODE))
+                        .close();
+            } catch (IOException e) {
+                // SQLite cannot create it either, and reports that.
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import dev.hypha.graph.spi.RowStoreProvider;
 import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.Services;
+import dev.hypha.spi.internal.StoreFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -68,7 +69,7 @@ public interface EdgeSpace extends Closeable {
                             + " may have it");
         }
         NodeFolder.deleteTree(directory);
-        Files.createDirectories(directory);
+        StoreFiles.createFolder(directory);
         Path spill = Files.createDirectory(directory.resolve("spill"));
         RowStore store = provider.open(Files.createDirectory(directory.resolve("rows")));
         return new EdgeSpace() {

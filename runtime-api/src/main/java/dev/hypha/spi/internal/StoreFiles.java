@@ -1,0 +1,68 @@
+package dev.hypha.spi.internal;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Creates the files and folders of stores, which hold arguments, results and state, so that they are closed to users
+/// outside their group. What exists keeps its mode.
+///
+/// The `umask` decides about the group, because users and containers share stores through one. If it lets even others
+/// write, stores stay open: that is how users without a common group share them.
+public final class StoreFiles {
+    private static final boolean SHARED_WITH_ALL = umaskLetsOthersWrite();
+
+    private StoreFiles() {}
+
+    /// Creates a folder unless it exists. Missing parents get the usual mode, because a job's output may be there too.
+    public static Path createFolder(Path folder) throws IOException {
+        return AtomicFiles.createFolders(folder, attributes(folder, "rwxrwxrwx"));
+    }
+
+    /// Creates a file, and opens it for writing.
+    ///
+    /// @throws java.nio.file.FileAlreadyExistsException if it exists
+    public static FileChannel createFile(Path file, OpenOption... more) throws IOException {
+        Set<OpenOption> options = new HashSet<>(List.of(more));
+        options.add(StandardOpenOption.CREATE_NEW);
+        options.add(StandardOpenOption.WRITE);
+        return FileChannel.open(file, options, attributes(file, AtomicFiles.USUAL));
+    }
+
+    /// What closes a new file or folder.
+    ///
+    /// @param openMode the mode that it would have outside a store, such as `rw-r--r--`
+    public static FileAttribute<?>[] attributes(Path path, String openMode) {
+        return AtomicFiles.attributes(path, SHARED_WITH_ALL ? openMode : openMode.substring(0, 6) + "---");
+    }
+
+    /// Java shows the `umask` only by its effect.
+    private static boolean umaskLetsOthersWrite() {
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        if (!AtomicFiles.isPosix(temporary)) {
+            return false;
+        }
+        try {
+            Path probe =
+                    Files.createTempFile(temporary, "hypha-umask", "", AtomicFiles.attributes(temporary, "rw-----w-"));
+            try {
+                Set<PosixFilePermission> mode = Files.getPosixFilePermissions(probe);
+                // A file system that ignores modes shows all permissions.
+                return mode.contains(PosixFilePermission.OTHERS_WRITE)
+                        && !mode.contains(PosixFilePermission.OTHERS_READ);
+            } finally {
+                Files.delete(probe);
+            }
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
