@@ -6,7 +6,7 @@ readonly MAIN_COMMANDS='run node task fn top sql console alerts ca cert policy d
 # Whether a command can run for long. The arguments are its first two words.
 runs_long() {
     case "$1 $2" in
-        'run '* | 'alerts replay' | 'ca serve' | 'cert renew' | 'wasm run' | 'plan '* | 'register watch' | 'topic tail') return 0 ;;
+        'run '* | 'alerts replay' | 'ca serve' | 'cert renew' | 'durable check' | 'wasm run' | 'plan '* | 'register watch' | 'topic tail') return 0 ;;
         *) return 1 ;;
     esac
 }
@@ -520,6 +520,10 @@ Commands:
   timeline    Lists the steps, waits and compensations of a call with their
                 times.
   query       Shows the values that a workflow has published, without waking it.
+  export      Prints workflows with their histories, one line of JSON each, for
+                a check or a test.
+  check       Replays stored workflows with new code, and lists those that its
+                deployment would block.
   retry       Runs failed or cancelled calls again. Finished steps do not
                 repeat.
   cancel      Cancels calls and their steps. One that runs may still succeed.
