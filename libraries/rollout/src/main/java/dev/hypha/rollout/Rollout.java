@@ -3,7 +3,8 @@ package dev.hypha.rollout;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.rollout.internal.EventFeed;
-import dev.hypha.rollout.internal.OrderWriter;
+import dev.hypha.rollout.internal.PlanOwners;
+import dev.hypha.rollout.internal.PlanRequest;
 import dev.hypha.rollout.internal.PlanStore;
 import dev.hypha.rollout.internal.StatusReader;
 import dev.hypha.rollout.internal.TaskInput;
@@ -16,24 +17,27 @@ import java.util.function.Consumer;
 /// A submitted plan. Immutable and thread safe.
 ///
 /// An order goes to all tasks that accept it, and returns their tenants. If none does, a [RolloutException] gives the
-/// reasons. Orders are stored directly, so they need no driver. A running task first completes its stage.
+/// reasons. Orders need no driver. A running task first completes its stage. If the policy refuses an order, as it
+/// may for the plan of another owner, a `CoordinationException` of the kind `DENIED` is thrown.
 public final class Rollout {
     private static final long POLL_MILLIS_MAX = 500;
     private static final int NAME_LENGTH_MAX = 100;
 
+    private final PlanRequests requests;
     private final PlanStore planStore;
     private final String id;
     private final Set<String> tenants;
     private final boolean overwrite;
     private final String by;
 
-    Rollout(PlanStore planStore, String id, String by) {
-        this(planStore, id, Set.of(), false, by);
+    Rollout(PlanRequests requests, String id, String by) {
+        this(requests, id, Set.of(), false, by);
     }
 
-    private Rollout(PlanStore planStore, String id, Set<String> tenants, boolean overwrite, String by) {
+    private Rollout(PlanRequests requests, String id, Set<String> tenants, boolean overwrite, String by) {
         this.by = Texts.cut(by, NAME_LENGTH_MAX);
-        this.planStore = planStore;
+        this.requests = requests;
+        this.planStore = requests.planStore();
         this.id = id;
         this.tenants = tenants;
         this.overwrite = overwrite;
@@ -51,14 +55,14 @@ public final class Rollout {
     /// @param names the tenants; none for all
     /// @return another handle
     public Rollout only(String... names) {
-        return new Rollout(planStore, id, Set.copyOf(List.of(names)), overwrite, by);
+        return new Rollout(requests, id, Set.copyOf(List.of(names)), overwrite, by);
     }
 
     /// Lets a retry or a rollback overwrite configuration that somebody else or a newer plan has changed.
     ///
     /// @return another handle
     public Rollout overwriting() {
-        return new Rollout(planStore, id, tenants, true, by);
+        return new Rollout(requests, id, tenants, true, by);
     }
 
     /// Names who gives the orders, for their events. The cluster does not verify it.
@@ -66,7 +70,7 @@ public final class Rollout {
     /// @param name by default the user of this process and its node, as in `ada@client-1`
     /// @return another handle
     public Rollout by(String name) {
-        return new Rollout(planStore, id, tenants, overwrite, name);
+        return new Rollout(requests, id, tenants, overwrite, name);
     }
 
     /// Pauses the tasks after the health check and the checkpoint of their current stage.
@@ -122,12 +126,26 @@ public final class Rollout {
     }
 
     private List<String> give(Verb verb, boolean afresh) throws InterruptedException {
-        return new OrderWriter(planStore, id).give(new TaskInput.Order(verb, afresh, overwrite, by), tenants);
+        TaskInput.Order order = new TaskInput.Order(verb, afresh, overwrite, by);
+        return List.of(requests.send(requests.sender().order(id, order, tenants), String[].class));
     }
 
     /// Deletes a plan that has stopped, with its events and snapshots. It can no longer be rolled back.
     public void forget() throws InterruptedException {
-        new OrderWriter(planStore, id).forget();
+        var _ = requests.send(requests.sender().about(PlanRequest.Kind.FORGET, id), String.class);
+    }
+
+    /// Makes the caller the owner. This needs the permission `administer`. Tasks that start, resume, retry or roll
+    /// back afterwards have the caller's rights.
+    public void takeOver() throws InterruptedException {
+        var _ = requests.send(requests.sender().about(PlanRequest.Kind.TAKE_OVER, id), String.class);
+    }
+
+    /// Reads with whose rights the steps run.
+    ///
+    /// @return an identity; empty if an earlier release has stored the plan without one
+    public String owner() throws InterruptedException {
+        return new PlanOwners(planStore).of(id).name();
     }
 
     /// Reads the state of the plan.

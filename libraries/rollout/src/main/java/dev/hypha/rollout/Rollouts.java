@@ -1,12 +1,20 @@
 package dev.hypha.rollout;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hypha.DistributedRuntime;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.rollout.internal.EventFeed;
+import dev.hypha.rollout.internal.PlanReader;
+import dev.hypha.rollout.internal.PlanRequest;
+import dev.hypha.rollout.internal.PlanRules;
 import dev.hypha.rollout.internal.PlanStore;
+import dev.hypha.rollout.internal.Texts;
+import dev.hypha.security.Identity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -20,11 +28,11 @@ import java.util.function.Consumer;
 /// ```
 public final class Rollouts {
     private final PlanStore planStore;
-    private final Submission submission;
+    private final PlanRequests requests;
 
-    private Rollouts(DistributedRuntime runtime, Coordination coordination) {
+    private Rollouts(DistributedRuntime runtime, Coordination coordination, PlanRequest.Sender sender) {
         this.planStore = new PlanStore(coordination);
-        this.submission = new Submission(runtime, planStore);
+        this.requests = new PlanRequests(runtime, planStore, sender);
     }
 
     /// Returns the rollouts of a cluster.
@@ -32,7 +40,7 @@ public final class Rollouts {
     /// @param runtime a local runtime, or a node or client of a cluster with coordination
     /// @return an object that needs no closing
     public static Rollouts of(DistributedRuntime runtime) {
-        return new Rollouts(runtime, Coordination.of(runtime));
+        return new Rollouts(runtime, Coordination.of(runtime), PlanRequest.Sender.ITSELF);
     }
 
     /// Returns a view that waits for coordination for another time.
@@ -40,10 +48,26 @@ public final class Rollouts {
     /// @param timeout for each request
     /// @return the view
     public Rollouts within(Duration timeout) {
-        return new Rollouts(submission.runtime(), planStore.coordination().within(timeout));
+        return new Rollouts(
+                requests.runtime(),
+                planStore.coordination().within(timeout),
+                new PlanRequest.Sender(requests.sender().user(), Optional.of(timeout)));
     }
 
-    /// Checks a plan, and queues its tasks. They continue without the caller.
+    /// Returns a view for a user whom this program has authenticated, as the console does. Its dry runs, submissions
+    /// and orders need the rights of both, and the user owns the plans that it submits.
+    ///
+    /// @param user the identity that the policy's rules match
+    /// @return the view
+    public Rollouts forUser(Identity user) {
+        return new Rollouts(
+                requests.runtime(),
+                planStore.coordination(),
+                new PlanRequest.Sender(
+                        Optional.of(user.uri()), requests.sender().timeout()));
+    }
+
+    /// Checks a plan, and queues its tasks. They continue without the caller, who owns the plan.
     ///
     /// @param plan the plan
     /// @return its handle
@@ -58,7 +82,11 @@ public final class Rollouts {
     /// @param key any text
     /// @return the handle of the new or the earlier plan
     public Rollout submit(Plan plan, String key) throws InterruptedException {
-        return handle(submission.submit(plan, key));
+        String suffix = Texts.digest((key + "\n" + plan.text()).getBytes(UTF_8)).substring(0, 12);
+        PlanDesk.Submitted submitted = requests.send(
+                requests.sender().ofText(PlanRequest.Kind.SUBMIT, plan.text(), suffix), PlanDesk.Submitted.class);
+        Submission.log(submitted.warnings());
+        return handle(submitted.id());
     }
 
     /// Checks a plan, and finds out what it would change. This reads from the tenants' services, and writes
@@ -77,7 +105,7 @@ public final class Rollouts {
     /// @param plan the plan
     /// @return values whose names suggest a secret are `***` in it
     public PlanCheck check(Plan plan) throws InterruptedException {
-        return submission.dryRun(plan, false);
+        return dryRun(plan, "preview");
     }
 
     /// Makes a [#check] that hides nothing.
@@ -85,15 +113,22 @@ public final class Rollouts {
     /// @param plan the plan
     /// @return the result, which may have the passwords of the targets
     public PlanCheck checkShowingSecrets(Plan plan) throws InterruptedException {
-        return submission.dryRun(plan, true);
+        return dryRun(plan, Submission.WITH_SECRETS);
+    }
+
+    private PlanCheck dryRun(Plan plan, String suffix) throws InterruptedException {
+        PlanReader.Checked checked = requests.send(
+                requests.sender().ofText(PlanRequest.Kind.DRY_RUN, plan.text(), suffix), PlanReader.Checked.class);
+        PlanRules rules = PlanRules.of(checked.plan().orElseThrow());
+        return new PlanCheck(checked.preview().orElseThrow(), rules.describe(), rules.warnings());
     }
 
     private Rollout handle(String id) {
         return new Rollout(
-                planStore,
+                requests,
                 id,
                 System.getProperty("user.name") + "@"
-                        + submission.runtime().self().id().name());
+                        + requests.runtime().self().id().name());
     }
 
     /// Finds a plan.
@@ -108,7 +143,14 @@ public final class Rollouts {
     ///
     /// @return the latest first
     public List<PlanSummary> list() throws InterruptedException {
-        return planStore.summaries();
+        return listWithOwners().stream().map(OwnedPlan::plan).toList();
+    }
+
+    /// Lists the plans with their owners.
+    ///
+    /// @return the latest first
+    public List<OwnedPlan> listWithOwners() throws InterruptedException {
+        return requests.list();
     }
 
     /// Passes the events of all tasks to a consumer, in order. Of all nodes that use the name, one is elected. Its

@@ -1,7 +1,5 @@
 package dev.hypha.rollout;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hypha.Call;
 import dev.hypha.CallFailedException;
 import dev.hypha.DistributedRuntime;
@@ -12,48 +10,88 @@ import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.Toleration;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.CoordinationException;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.rollout.internal.PlanActions;
+import dev.hypha.rollout.internal.PlanAnswer;
+import dev.hypha.rollout.internal.PlanOwners;
 import dev.hypha.rollout.internal.PlanReader;
-import dev.hypha.rollout.internal.PlanRecord;
-import dev.hypha.rollout.internal.PlanRules;
+import dev.hypha.rollout.internal.PlanRequest;
 import dev.hypha.rollout.internal.PlanStore;
-import dev.hypha.rollout.internal.PlanWriter;
+import dev.hypha.rollout.internal.StepRights;
 import dev.hypha.rollout.internal.Texts;
+import dev.hypha.security.internal.rights.Owner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has a driver check a plan, and stores it. Only drivers know the application's steps and settings.
+/// The functions of rollouts, and the way to a driver. Only drivers know the steps and settings of the application.
 ///
 /// The processor names the public `SubmissionCatalogue` after this class, so it keeps its name and package.
 record Submission(DistributedRuntime runtime, PlanStore planStore) {
     /// The suffix of a dry run that shows secrets. It is no argument of its own, so that earlier drivers can be asked.
     static final String WITH_SECRETS = "unmasked";
 
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
+
     private static final Logger LOG = LoggerFactory.getLogger(Rollouts.class);
     private static final int PROBLEMS_SHOWN = 50;
     private static final Duration SEARCH = Duration.ofSeconds(12);
-    private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
 
     /// Checks a plan on a driver.
     ///
     /// @return a `PlanReader.Checked` as JSON
-    @DistributedFunction(name = "dev.hypha.rollout.check", idempotent = true)
+    @DistributedFunction(name = PlanActions.CHECK, idempotent = true)
     static String checkHere(String plan, String suffix, boolean preview) {
-        return Texts.json(RolloutService.of(TaskContext.current().runtime())
-                .driver()
-                .orElseThrow(() -> new IllegalStateException("this node no longer drives"))
-                .check(new Plan(plan), suffix, preview));
+        NodeBridge node = NodeBridge.of(TaskContext.current().runtime());
+        StepRights rights = new StepRights(node, node.gate().ownerOf(PlanDesk.callers()));
+        return Texts.json(rights.create(() -> driverHere().check(new Plan(plan), suffix, preview)));
     }
 
-    PlanReader.Checked check(Plan plan, String suffix, boolean preview) throws InterruptedException {
+    /// Carries out a [PlanRequest].
+    ///
+    /// @return a [PlanAnswer]
+    @DistributedFunction(name = PlanActions.WRITE)
+    static String requestHere(String json) throws InterruptedException {
+        PlanRequest request = Texts.read(json, PlanRequest.class);
+        if (request.needsDriver()) {
+            var _ = driverHere();
+        }
+        PlanDesk desk = new PlanDesk(TaskContext.current().runtime(), request);
+        return Texts.json(PlanAnswer.of(() -> desk.carryOut(true)));
+    }
+
+    /// Lists the plans, without their steps and settings.
+    ///
+    /// @return a [PlanAnswer]
+    @DistributedFunction(name = PlanActions.LIST, idempotent = true)
+    static String listHere() throws InterruptedException {
+        PlanOwners owners = new PlanOwners(
+                new PlanStore(Coordination.of(TaskContext.current().runtime())));
+        return Texts.json(PlanAnswer.of(() -> Texts.json(owners.list())));
+    }
+
+    private static RolloutDriver driverHere() {
+        return RolloutService.of(TaskContext.current().runtime())
+                .driver()
+                .orElseThrow(() -> new IllegalStateException("this node no longer drives"));
+    }
+
+    /// @param submitter counts if this node drives; another driver knows the callers itself
+    PlanReader.Checked check(Plan plan, String suffix, boolean preview, Owner submitter) throws InterruptedException {
         Optional<RolloutDriver> own = RolloutService.of(runtime).driver();
         PlanReader.Checked checked = own.isPresent()
-                ? own.get().check(plan, suffix, preview)
-                : askDriver(SubmissionCalls.checkHere(plan.text(), suffix, preview));
+                ? new StepRights(NodeBridge.of(runtime), submitter)
+                        .create(() -> own.get().check(plan, suffix, preview))
+                : Texts.read(
+                        askDriver(SubmissionCalls.checkHere(plan.text(), suffix, preview), _ -> false)
+                                .orElseThrow(),
+                        PlanReader.Checked.class);
         List<String> problems = checked.problems();
         if (!problems.isEmpty()) {
             throw RolloutException.Kind.INVALID.because(
@@ -66,8 +104,15 @@ record Submission(DistributedRuntime runtime, PlanStore planStore) {
         return checked;
     }
 
+    /// Whether a node is of an earlier release, or the policy does not let the caller ask it.
+    static boolean isNotServed(Failure failure) {
+        return failure instanceof Failure.Denied || failure.code().equals("HYP-CALL-008");
+    }
+
     /// Waits as long as a change of the driver usually takes.
-    private PlanReader.Checked askDriver(Call<String> call) throws InterruptedException {
+    ///
+    /// @param givesUp the failures for which the result is empty
+    Optional<String> askDriver(Call<String> call, Predicate<Failure> givesUp) throws InterruptedException {
         String why = "no node has ever driven; set rollout.drive on a worker";
         for (long begun = System.nanoTime(); System.nanoTime() - begun < SEARCH.toNanos(); Thread.sleep(200)) {
             Optional<NodeId> driver = planStore.lastDriver();
@@ -78,36 +123,21 @@ record Submission(DistributedRuntime runtime, PlanStore planStore) {
             if (runtime.nodes().stream()
                     .anyMatch(node -> node.id().equals(driver.get()) && node.state() == NodeInfo.State.ACTIVE)) {
                 try {
-                    return Texts.read(
+                    return Optional.of(
                             runtime.spawn(call.on(Placement.onNode(driver.get()).tolerating(Toleration.everything()))
-                                            .within(CHECK_TIMEOUT))
-                                    .join(),
-                            PlanReader.Checked.class);
+                                            .within(TIMEOUT))
+                                    .join());
                 } catch (CallFailedException e) {
                     why = e.failure().message();
-                    if (e.failure() instanceof Failure.Denied) {
+                    if (givesUp.test(e.failure())) {
+                        return Optional.empty();
+                    } else if (e.failure() instanceof Failure.Denied) {
                         throw new CoordinationException(CoordinationException.Kind.DENIED, why);
                     }
                 }
             }
         }
         throw RolloutException.Kind.NO_DRIVER.because("no driver has checked the plan: " + why);
-    }
-
-    /// Returns the id.
-    String submit(Plan text, String key) throws InterruptedException {
-        PlanReader.Checked checked = check(
-                text, Texts.digest((key + "\n" + text.text()).getBytes(UTF_8)).substring(0, 12), false);
-        PlanRecord plan = checked.plan().orElseThrow();
-        new PlanWriter(planStore).add(plan, checked.tasks());
-        log(PlanRules.of(plan).warnings());
-        return plan.id();
-    }
-
-    PlanCheck dryRun(Plan plan, boolean showsSecrets) throws InterruptedException {
-        PlanReader.Checked checked = check(plan, showsSecrets ? WITH_SECRETS : "preview", true);
-        PlanRules rules = PlanRules.of(checked.plan().orElseThrow());
-        return new PlanCheck(checked.preview().orElseThrow(), rules.describe(), rules.warnings());
     }
 
     static void log(List<String> warnings) {

@@ -1,5 +1,8 @@
 package dev.hypha.cli.internal.plan;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.CommandTree;
 import dev.hypha.cli.internal.support.DisplayText;
@@ -7,6 +10,7 @@ import dev.hypha.cli.internal.support.Help;
 import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.support.Table;
+import dev.hypha.rollout.OwnedPlan;
 import dev.hypha.rollout.PlanEvent;
 import dev.hypha.rollout.PlanSummary;
 import dev.hypha.rollout.Rollout;
@@ -54,6 +58,7 @@ public final class PlanGroup implements CommandGroup {
                 .add("rollback", _ -> new PlanControlCommand.RollBack(surroundings))
                 .add("skip", _ -> new PlanControlCommand.Skip(surroundings))
                 .add("approve", _ -> new PlanControlCommand.Approve(surroundings))
+                .add("take-over", _ -> new TakeOver(surroundings))
                 .add("forget", _ -> new Forget(surroundings))
                 .below(new CommandLine(new Plans()));
     }
@@ -72,15 +77,21 @@ public final class PlanGroup implements CommandGroup {
 
         @Override
         int run(Rollouts rollouts) throws InterruptedException {
-            List<PlanSummary> plans = rollouts.list();
-            Table table = new Table("PLAN", "STATE", "SUBMITTED", "TASKS");
-            plans.forEach(plan -> table.add(
-                    plan.id(),
-                    plan.state().text(),
-                    plan.submitted().truncatedTo(ChronoUnit.SECONDS).toString(),
-                    plan.counts()));
+            Table table = new Table("PLAN", "STATE", "SUBMITTED", "TASKS", "OWNER");
+            ObjectNode json = JsonNodeFactory.instance.objectNode();
+            ArrayNode plans = json.putArray("plans");
+            for (OwnedPlan owned : rollouts.listWithOwners()) {
+                PlanSummary plan = owned.plan();
+                table.add(
+                        plan.id(),
+                        plan.state().text(),
+                        plan.submitted().truncatedTo(ChronoUnit.SECONDS).toString(),
+                        plan.counts(),
+                        owned.owner().isEmpty() ? "-" : owned.owner());
+                plans.add(((ObjectNode) RecordJson.of(plan)).put("owner", owned.owner()));
+            }
             print(
-                    Map.of("plans", plans),
+                    json,
                     plans.isEmpty()
                             ? () -> out().println("no plans; 'hypha plan submit FILE' starts one")
                             : () -> table.print(out()));
@@ -148,6 +159,23 @@ public final class PlanGroup implements CommandGroup {
 
         private String line(Record event, String text) {
             return isJson() ? RecordJson.of(event).toString() : DisplayText.line(text);
+        }
+    }
+
+    @Command(name = "take-over", description = "Makes you the owner of a plan, whose steps then run with your rights.")
+    private static final class TakeOver extends PlanCommand.SinglePlan {
+        TakeOver(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(Rollout rollout) throws InterruptedException {
+            rollout.takeOver();
+            String owner = rollout.owner();
+            print(
+                    Map.of("plan", rollout.id(), "owner", owner),
+                    () -> out().println(DisplayText.line("the plan " + rollout.id() + " belongs to " + owner)));
+            return OK;
         }
     }
 

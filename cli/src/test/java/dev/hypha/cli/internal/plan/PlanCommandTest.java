@@ -71,6 +71,11 @@ class PlanCommandTest {
                             .at("/tasks/1/lastGoodVersion")
                             .asText());
             assertTrue(plan(0, "ls").contains("1 paused, 2 completed"));
+            assertTrue(plan(0, "take-over pool").contains("belongs to hypha:"));
+            assertTrue(RecordJson.typed(plan(0, "ls -o json"))
+                    .at("/plans/0/owner")
+                    .asText()
+                    .startsWith("hypha:"));
             plan(1, "resume pool");
             plan(0, "cancel pool");
             Files.writeString(file, "pool=3\n");

@@ -7,6 +7,7 @@ import dev.hypha.console.spi.Finding;
 import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.Route;
 import dev.hypha.coordination.CoordinationException;
+import dev.hypha.rollout.OwnedPlan;
 import dev.hypha.rollout.Plan;
 import dev.hypha.rollout.PlanCheck;
 import dev.hypha.rollout.PlanEvent;
@@ -46,7 +47,16 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
         SECRETS
     }
 
-    record PlanList(List<PlanSummary> plans, int total) {}
+    record PlanList(List<ListedPlan> plans, int total) {}
+
+    /// The fields of a [PlanSummary], and the owner.
+    record ListedPlan(
+            String id, String name, Instant submitted, RolloutState state, Map<String, Integer> tasks, String owner) {
+        static ListedPlan of(OwnedPlan owned) {
+            PlanSummary it = owned.plan();
+            return new ListedPlan(it.id(), it.name(), it.submitted(), it.state(), it.tasks(), owned.owner());
+        }
+    }
 
     record PlanEvents(List<RolloutEvent> events, long next) {}
 
@@ -116,26 +126,37 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
                 order("approve", "Starts the wave that waits for an approval.", (rollout, _) -> rollout.approve()),
                 Route.post("/plans/{id}/forget", "Deletes a plan that has stopped, with its snapshots.")
                         .needs(Permission.CALL, WRITE)
-                        .answers(PlanSummary.class, translated(this::forget)));
+                        .answers(PlanSummary.class, translated(this::forget)),
+                Route.post("/plans/{id}/take-over", "Makes the user the owner of a plan.")
+                        .needs(Permission.ADMINISTER, WRITE)
+                        .answers(ListedPlan.class, translated(this::takeOver)));
     }
 
     private PlanList list(ApiRequest request) throws InterruptedException {
-        List<PlanSummary> all = rollouts.list();
+        List<OwnedPlan> all = rollouts.listWithOwners();
         return new PlanList(
-                all.stream().limit(request.get(QueryParameter.LIMIT)).toList(), all.size());
+                all.stream()
+                        .limit(request.get(QueryParameter.LIMIT))
+                        .map(ListedPlan::of)
+                        .toList(),
+                all.size());
     }
 
     private CheckedPlan check(ApiRequest request) throws InterruptedException {
         Plan plan = new Plan(request.text());
-        PlanCheck check = request.get(SHOW).isEmpty() ? rollouts.check(plan) : rollouts.checkShowingSecrets(plan);
+        PlanCheck check = request.get(SHOW).isEmpty()
+                ? as(request).check(plan)
+                : as(request).checkShowingSecrets(plan);
         PlanPreview it = check.preview();
         return new CheckedPlan(it.name(), it.maxConcurrency(), it.locks(), it.tasks(), check.rules(), check.warnings());
     }
 
     private SubmittedPlan submit(ApiRequest request) throws InterruptedException {
-        Rollout rollout = rollouts.submit(
-                new Plan(request.text()),
-                request.idempotencyKey().orElseGet(() -> UUID.randomUUID().toString()));
+        Rollout rollout = as(request)
+                .submit(
+                        new Plan(request.text()),
+                        request.idempotencyKey()
+                                .orElseGet(() -> UUID.randomUUID().toString()));
         record(request, rollout, "submitted");
         PlanSummary it = rollout.status().plan();
         return new SubmittedPlan(it.id(), it.name(), it.submitted(), it.state(), it.tasks(), rollout.warnings());
@@ -199,7 +220,8 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
                         throw ApiException.Kind.INVALID.because(
                                 "tenants is empty; name some, or leave it out to mean all");
                     }
-                    Rollout rollout = rollouts.find(request.path("id"))
+                    Rollout rollout = as(request)
+                            .find(request.path("id"))
                             .by(request.user().identity().toString())
                             .only(order.tenants().orElse(List.of()).toArray(String[]::new));
                     List<String> accepted =
@@ -214,11 +236,22 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
     }
 
     private PlanSummary forget(ApiRequest request) throws InterruptedException {
-        Rollout rollout = rollouts.find(request.path("id"));
+        Rollout rollout = as(request).find(request.path("id"));
         PlanSummary last = rollout.status().plan();
         rollout.forget();
         record(request, rollout, "deleted");
         return last;
+    }
+
+    private ListedPlan takeOver(ApiRequest request) throws InterruptedException {
+        Rollout rollout = as(request).find(request.path("id"));
+        rollout.takeOver();
+        record(request, rollout, "took over");
+        return ListedPlan.of(new OwnedPlan(rollout.status().plan(), rollout.owner()));
+    }
+
+    private Rollouts as(ApiRequest request) {
+        return rollouts.forUser(request.user().identity());
     }
 
     private void record(ApiRequest request, Rollout rollout, String verb) {
@@ -230,7 +263,11 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
             try {
                 return handler.handle(request);
             } catch (CoordinationException e) {
-                throw ApiException.Kind.UNAVAILABLE.because(String.valueOf(e.getMessage()));
+                String message = String.valueOf(e.getMessage());
+                throw e.kind() == CoordinationException.Kind.DENIED
+                        ? ApiException.Kind.DENIED.because(
+                                message.substring(e.kind().code().length() + 1))
+                        : ApiException.Kind.UNAVAILABLE.because(message);
             } catch (RolloutException e) {
                 ApiException.Kind kind = switch (e.kind()) {
                     case INVALID -> ApiException.Kind.INVALID;

@@ -37,8 +37,8 @@ function PlanList() {
     <h1>Plans</h1>
     <${Loaded} from=${useApi("plans")}>${({ plans, total }) => html`<section>
       ${total === 0 && html`<${Empty} title="No plans yet">Check the example below, or run <code>hypha plan submit FILE</code>.<//>`}
-      <${Table} label="Plans" rows=${plans} id=${(plan) => plan.id} columns=${["Plan", "State", "Tasks", "Submitted"]}
-        cells=${(plan) => [html`<a href="#/plans/${plan.id}">${plan.name}</a>`, html`<${State} of=${plan.state} />`, counts(plan), date(plan.submitted)]} />
+      <${Table} label="Plans" rows=${plans} id=${(plan) => plan.id} columns=${["Plan", "State", "Tasks", "Submitted", "Owner"]}
+        cells=${(plan) => [html`<a href="#/plans/${plan.id}">${plan.name}</a>`, html`<${State} of=${plan.state} />`, counts(plan), date(plan.submitted), plan.owner]} />
       ${total > plans.length && html`<p class="muted">and ${count(total - plans.length)} older ones</p>`}
     </section>`}
     <//>

@@ -44,9 +44,33 @@ public final class AllowList {
         return patterns.stream().anyMatch(pattern -> pattern.matcher(subject).matches());
     }
 
+    /// Checks a subject against the patterns, and then against the [StepRights] of the plan's owner.
     void check(Options options, String key, String subject) {
         if (!allows(subject)) {
             options.problem(key, "uses " + subject + refusal());
+        } else {
+            StepRights.current()
+                    .flatMap(rights -> refusal(rights, subject))
+                    .ifPresent(why -> options.problem(key, "is refused: HYP-AUTH-001 " + why));
+        }
+    }
+
+    /// A function is decided by the node that runs it.
+    private static Optional<String> refusal(StepRights rights, String subject) {
+        String rest = subject.substring(subject.indexOf(':') + 1);
+        if (subject.equals("nodes")) {
+            return rights.refusalToDrain();
+        } else if (subject.startsWith(FILE) || subject.startsWith("token:")) {
+            return rights.refusalToUse(asRulesSeeIt(rest));
+        }
+        return subject.startsWith("function:") ? Optional.empty() : rights.refusalToUse(subject);
+    }
+
+    private static String asRulesSeeIt(String file) {
+        try {
+            return followLinks(new File(file).toPath().toAbsolutePath()).toUri().getPath();
+        } catch (IOException | InvalidPathException e) {
+            return file; // the step will fail for the same reason
         }
     }
 

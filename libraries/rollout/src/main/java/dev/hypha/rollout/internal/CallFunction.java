@@ -3,7 +3,6 @@ package dev.hypha.rollout.internal;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import dev.hypha.Call;
-import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
 import dev.hypha.Placement;
 import dev.hypha.core.FunctionInfo;
@@ -22,16 +21,12 @@ import java.util.stream.Stream;
 
 /// The step `call`: runs a distributed function, and in a rollback another one with the same arguments.
 final class CallFunction implements Step {
-    private final DistributedRuntime runtime;
+    private final Optional<StepRights> rights = StepRights.current();
     private final Optional<Call<?>> call;
     private final Optional<Call<?>> undo;
 
-    CallFunction(
-            Options options,
-            DistributedRuntime runtime,
-            Collection<FunctionDescriptor<?, ?>> known,
-            AllowList allowed) {
-        this.runtime = runtime;
+    CallFunction(Options options, Collection<FunctionDescriptor<?, ?>> known, AllowList allowed) {
+
         String selector = options.text("selector", "");
         Placement placement = selector.isEmpty() ? Placement.ANY : Placement.selecting(selector);
         Map<String, Object> arguments = options.map("arguments");
@@ -105,7 +100,7 @@ final class CallFunction implements Step {
     }
 
     private void await(Call<?> described, StepContext context) throws InterruptedException {
-        JoinHandle<?> handle = runtime.spawn(described.named(context.key()));
+        JoinHandle<?> handle = rights.orElseThrow().spawn(described.named(context.key()));
         context.progress("task " + handle.id() + " runs " + described.function().name());
         try {
             handle.join();

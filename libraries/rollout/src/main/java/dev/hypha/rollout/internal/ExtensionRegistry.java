@@ -41,7 +41,7 @@ public final class ExtensionRegistry implements RolloutExtension.Registry, AutoC
         units = new UnitSteps(runtime);
         this.allowed = allowed;
         step("set-configuration", options -> SetConfiguration.of(options, stores, allowed));
-        step("call", options -> new CallFunction(options, runtime, functions, allowed));
+        step("call", options -> new CallFunction(options, functions, allowed));
         step("replace-nodes", options -> new ReplaceNodes(options, runtime, allowed));
         step(HealthPoll.STEP, this::poll);
         health("http", options -> HttpHealth.of(options, http, allowed));

@@ -121,7 +121,7 @@ public final class PlanCleaner {
                     .list(PlanStore.PLAN_EVENTS + plan + "/")
                     .all()
                     .keySet());
-            planStore.delete(List.of(PlanStore.PHASES + plan));
+            planStore.delete(List.of(PlanStore.PHASES + plan, PlanOwners.PREFIX + plan));
             planStore.delete(tasks.reversed().stream()
                     .map(task -> PlanStore.TASKS + task.value().id())
                     .toList());

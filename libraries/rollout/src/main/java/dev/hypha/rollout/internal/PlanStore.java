@@ -100,6 +100,10 @@ public final class PlanStore {
                 .toList();
     }
 
+    public boolean has(String id) throws InterruptedException {
+        return states.get(PLANS + id).isPresent();
+    }
+
     /// The id of the plan that [#plan] finds.
     public String idOf(String idOrName) throws InterruptedException {
         return plan(idOrName).value().id();

@@ -5,20 +5,25 @@ import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Versioned;
 import dev.hypha.coordination.Write;
 import dev.hypha.rollout.RolloutException;
+import dev.hypha.security.internal.rights.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Stores a checked plan. Its own record is written last, so no task starts before all are stored.
 public record PlanWriter(PlanStore planStore) {
 
     /// Adds a plan, unless one with its id is there.
-    public void add(PlanRecord plan, List<TaskRecord.Assignment> tasks) throws InterruptedException {
+    ///
+    /// @param owner empty on a client, which cannot state one
+    public void add(PlanRecord plan, List<TaskRecord.Assignment> tasks, Optional<Owner> owner)
+            throws InterruptedException {
         while (planStore.states.get(PlanStore.PLANS + plan.id()).isEmpty()) {
             try {
-                store(plan, tasks);
+                store(plan, tasks, owner);
                 break;
             } catch (CoordinationException e) {
                 if (!PlanStore.isConflict(e)) { // otherwise another submission came first
@@ -28,7 +33,8 @@ public record PlanWriter(PlanStore planStore) {
         }
     }
 
-    private void store(PlanRecord plan, List<TaskRecord.Assignment> tasks) throws InterruptedException {
+    private void store(PlanRecord plan, List<TaskRecord.Assignment> tasks, Optional<Owner> owner)
+            throws InterruptedException {
         var unusedButChecked = planStore.adding(plan); // a plan without room is refused before its tasks are stored
         List<TaskRecord> present =
                 planStore.tasks(plan.id()).stream().map(Versioned::value).toList();
@@ -45,7 +51,9 @@ public record PlanWriter(PlanStore planStore) {
                         Optional.empty(),
                         TaskMachine.create(task, plan.stages(), plan.submitted()),
                         Condition.absent())));
-        writes.add(planStore.adding(plan));
+        Optional<Write> owning = owner.map(it -> new PlanOwners(planStore).setting(plan.id(), it));
+        writes.add(
+                Stream.concat(owning.stream(), planStore.adding(plan).stream()).toList());
         planStore.commitEach(writes, each -> each, (_, _) -> {});
     }
 }

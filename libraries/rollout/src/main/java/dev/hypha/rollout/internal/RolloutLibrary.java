@@ -3,6 +3,7 @@ package dev.hypha.rollout.internal;
 import static dev.hypha.spi.internal.DeclaredMetric.counter;
 import static dev.hypha.spi.internal.DeclaredMetric.gauge;
 
+import dev.hypha.spi.internal.DeclaredFunction;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
 import dev.hypha.spi.internal.DeclaredMetric;
@@ -14,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// The section `rollout` of the configuration, and the metrics of a driver.
+/// The section `rollout` of the configuration, the metrics of a driver, and the functions for clients.
 public final class RolloutLibrary implements Library {
     private static final DeclaredKey DRIVE = new DeclaredKey(
             "rollout.drive",
@@ -61,6 +62,17 @@ public final class RolloutLibrary implements Library {
             section.refuseValue(TAKEOVER, "at least 1s");
         }
         return values;
+    }
+
+    /// An order must get through to a cluster whose slots are all taken.
+    @Override
+    public List<DeclaredFunction> functions() {
+        return List.of(
+                DeclaredFunction.named(PlanActions.WRITE).withoutSlot().unlisted(),
+                DeclaredFunction.named(PlanActions.LIST)
+                        .needing(DeclaredFunction.Needs.READ_STATE)
+                        .withoutSlot()
+                        .unlisted());
     }
 
     @Override

@@ -5,10 +5,12 @@ import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Versioned;
 import dev.hypha.coordination.Write;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.rollout.RolloutEvent;
 import dev.hypha.rollout.RolloutState;
 import dev.hypha.rollout.internal.TaskInput.Work;
 import dev.hypha.rollout.spi.Step;
+import dev.hypha.security.internal.rights.Owner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -48,6 +50,9 @@ final class TaskRunner {
     private volatile Map<Integer, List<NewerTask>> newer;
 
     private Map<CheckpointKey, TaskCheckpoints.Saved> lastCheckpoint = Map.of();
+
+    /// By attempt, so that a retry or a rollback follows a new owner.
+    private Map<Integer, Owner> owner = Map.of();
 
     TaskRunner(DriverSession session, PlanRecord plan, Versioned<TaskRecord> stored, List<NewerTask> newer) {
         this.session = session;
@@ -154,7 +159,8 @@ final class TaskRunner {
     private void call(Work work, Map<String, String> outputs, RunningStep.Method method)
             throws InterruptedException, ExecutionException {
         RunningStep running = new RunningStep(this, session, work, outputs);
-        TenantPlan.TimedStep step = plan.step(work.stage(), work.step(), running.key(), running.token());
+        TenantPlan.TimedStep step =
+                rights().create(() -> plan.step(work.stage(), work.step(), running.key(), running.token()));
         begin(
                 work.kind() == Work.Kind.VERIFY
                         ? "the search for conflicts"
@@ -172,6 +178,16 @@ final class TaskRunner {
         running.call(step, method);
     }
 
+    private StepRights rights() throws InterruptedException {
+        int attempt = task().position().attempt();
+        @Nullable Owner known = owner.get(attempt);
+        if (known == null) {
+            known = retryingCoordination(() -> new PlanOwners(planStore).of(task().plan()));
+            owner = Map.of(attempt, known);
+        }
+        return new StepRights(NodeBridge.of(session.context().runtime()), known);
+    }
+
     List<NewerTask> newerTasks() throws InterruptedException {
         int attempt = task().position().attempt();
         if (!newer.containsKey(attempt)) {
@@ -182,7 +198,7 @@ final class TaskRunner {
 
     private TaskInput finishStage(Work work) throws InterruptedException {
         begin("the health check");
-        Optional<HealthPoll> poll = plan.health(work.stage());
+        Optional<HealthPoll> poll = rights().create(() -> plan.health(work.stage()));
         String health = poll.isPresent() ? poll.get().await(this::progress) : "not checked";
         begin("the checkpoint");
         CheckpointKey key = TaskCheckpoints.checkpoint(

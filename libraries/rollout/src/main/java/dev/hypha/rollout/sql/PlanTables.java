@@ -1,10 +1,13 @@
 package dev.hypha.rollout.sql;
 
+import dev.hypha.rollout.OwnedPlan;
 import dev.hypha.rollout.PlanSummary;
 import dev.hypha.rollout.RolloutState;
 import dev.hypha.rollout.Rollouts;
+import dev.hypha.rollout.SubmissionCatalogue;
 import dev.hypha.security.Access;
 import dev.hypha.security.Permission;
+import dev.hypha.spi.Catalogue;
 import dev.hypha.sql.spi.ClusterScan;
 import dev.hypha.sql.spi.Table;
 import dev.hypha.sql.spi.TableProvider;
@@ -21,7 +24,8 @@ public final class PlanTables implements TableProvider {
             RolloutState state,
             Instant submittedAt,
             int tenants,
-            List<String> tenantsByState) {}
+            List<String> tenantsByState,
+            String owner) {}
 
     /// For [java.util.ServiceLoader].
     public PlanTables() {}
@@ -31,10 +35,16 @@ public final class PlanTables implements TableProvider {
         return List.of(Table.of("plans", "The plans of rollouts.", PlanRow.class, PlanTables::read));
     }
 
+    @Override
+    public List<Catalogue> catalogues() {
+        return List.of(new SubmissionCatalogue());
+    }
+
     private static void read(ClusterScan scan, Consumer<PlanRow> rows) throws InterruptedException {
         scan.require(Permission.READ_STATE, Access.SOME_FUNCTION);
-        for (PlanSummary plan :
-                Rollouts.of(scan.runtime()).within(scan.patience()).list()) {
+        for (OwnedPlan owned :
+                Rollouts.of(scan.runtime()).within(scan.patience()).listWithOwners()) {
+            PlanSummary plan = owned.plan();
             rows.accept(new PlanRow(
                     plan.id(),
                     plan.name(),
@@ -44,7 +54,8 @@ public final class PlanTables implements TableProvider {
                     plan.tasks().entrySet().stream()
                             .map(each -> each.getKey() + " " + each.getValue())
                             .sorted()
-                            .toList()));
+                            .toList(),
+                    owned.owner()));
         }
     }
 }

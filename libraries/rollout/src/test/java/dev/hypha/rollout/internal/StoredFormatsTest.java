@@ -3,6 +3,7 @@ package dev.hypha.rollout.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.rollout.PlanEvent;
+import dev.hypha.rollout.RolloutException;
 import dev.hypha.rollout.RolloutState;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +39,33 @@ class StoredFormatsTest {
                         {"format": 1, "maxFailures": 2, "maxRetries": null, "numerals": ["1e-3"],
                          "gates": {"3": {"delay": "PT10M", "approval": true}}, "warnings": ["a doubt"]}
                         """, PlanRules.class));
+    }
+
+    @Test
+    void anOwnerIsRead() {
+        assertEquals(
+                List.of("spiffe://shop/client/orders", "spiffe://shop/client/console"),
+                Texts.read("""
+                {"format": 1, "chain": ["spiffe://shop/client/orders", "spiffe://shop/client/console"]}
+                """, PlanOwners.Stored.class).owner().uris());
+    }
+
+    @Test
+    void aRequestAndItsAnswerAreRead() {
+        PlanRequest.Sender sender =
+                new PlanRequest.Sender(Optional.of("spiffe://shop/client/ada"), Optional.of(Duration.ofSeconds(3)));
+        assertEquals(
+                sender.order("p-1", new TaskInput.Order(TaskInput.Verb.RETRY, true, false, "ada"), Set.of("acme")),
+                Texts.read("""
+                {"format": 1, "kind": "ORDER", "plan": "p-1", "suffix": "", "tenants": ["acme"],
+                 "order": {"verb": "RETRY", "afresh": true, "overwrite": false, "by": "ada"},
+                 "sender": {"user": "spiffe://shop/client/ada", "timeout": "PT3S"}}
+                """, PlanRequest.class));
+        assertEquals(
+                new PlanAnswer(1, "no plan", Optional.of(RolloutException.Kind.UNKNOWN), Optional.empty()),
+                Texts.read("""
+                {"format": 1, "result": "no plan", "refusal": "UNKNOWN", "trouble": null}
+                """, PlanAnswer.class));
     }
 
     @Test
