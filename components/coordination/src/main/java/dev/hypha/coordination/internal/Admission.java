@@ -1,28 +1,42 @@
 package dev.hypha.coordination.internal;
 
+import dev.hypha.NodeId;
+import dev.hypha.coordination.Write;
+import dev.hypha.coordination.internal.backup.Backups;
 import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Query;
 import dev.hypha.coordination.internal.state.Spaces;
-import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Permission;
+import dev.hypha.security.internal.rights.Action;
+import dev.hypha.security.internal.rights.Gate;
+import dev.hypha.security.internal.rights.Need;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.transport.PeerInfo;
+import java.util.List;
 import java.util.Optional;
 
 /// Decides which requests of a peer are answered. With certificates, only nodes can claim that they run calls.
-record Admission(NodeBridge node) {
+///
+/// Nodes may use all spaces: any of them can become a member, and then has the data.
+record Admission(Gate gate) {
     private static final String PREFIX = "dev.hypha.coordination.";
+    private static final Need READ_STATE = Need.of(Permission.READ_STATE, PREFIX + "operate");
+    private static final Need ADMINISTER = Need.of(Permission.ADMINISTER, PREFIX + "operate");
+    private static final Need ADMINISTER_PLANS =
+            Need.of(Permission.ADMINISTER, PREFIX + "write." + PlanRegisters.SPACE);
+    private static final Need LIST_PLANS = Need.of(Permission.READ_STATE, "dev.hypha.rollout.list");
 
     /// Returns why a request is refused, or empty.
     Optional<String> denial(PeerInfo from, Request request) {
         return switch (request) {
             case Request.Locate _, Request.Announce _ -> Optional.empty();
-            case Request.Status _ -> nodesOr(Permission.READ_STATE, from);
-            case Request.ToGroup(var _, Request.Action action) -> denial(from, action);
+            case Request.Status _ -> admit(from, Action.read("see", "the members of coordination"), READ_STATE);
+            case Request.ToGroup(int group, Request.Action action) -> denial(from, group, action);
         };
     }
 
-    private Optional<String> denial(PeerInfo from, Request.Action action) {
+    private Optional<String> denial(PeerInfo from, int group, Request.Action action) {
         return switch (action) {
             case Request.Order _ ->
                 from.hello().runsCalls()
@@ -30,27 +44,83 @@ record Admission(NodeBridge node) {
                         : Optional.of(from.identity() + " is a client, and only nodes may act as members");
             case Request.Propose(var _, Command.Advance _, var _) ->
                 Optional.of("only the leader of a group skips revisions");
-            case Request.Compare _,
-                    Request.MoveLeader _,
-                    Request.Reload _,
-                    Request.Propose(var _, Command.Revoke _, var _) -> nodesOr(Permission.ADMINISTER, from);
-            case Request.Propose(var _, Command command, var _) ->
-                inSpace(from, "write.", command.space(), Permission.ADMINISTER);
-            case Request.Read(Query.Turn turn, var _) -> inSpace(from, "write.", turn.space(), Permission.ADMINISTER);
-            case Request.Read(Query query, var _) -> inSpace(from, "read.", query.space(), Permission.READ_STATE);
+            case Request.Compare _ -> admit(from, Action.read("compare", "the replicas of group " + group), ADMINISTER);
+            case Request.MoveLeader(NodeId node) ->
+                admit(from, Action.change("hand", "group " + group + " of coordination to node " + node), ADMINISTER);
+            case Request.Reload(NodeId node) ->
+                admit(from, Action.change("reload", "group " + group + " of coordination on node " + node), ADMINISTER);
+            case Request.Propose(var _, Command.Revoke(String lock, var _), var _) ->
+                admit(from, Action.change("release", "the lock '" + lock + "' by force"), ADMINISTER);
+            case Request.Propose(var _, Command command, var _) -> denialOfWrite(from, command);
+            case Request.Read(Query.Turn turn, var _) -> denialOfUse(from, "write", turn.space(), ADMINISTER);
+            case Request.Read(Query query, var _) -> denialOfRead(from, query.space());
         };
     }
 
-    /// Nodes may use all spaces: any of them can become a member, and then has the data.
-    private Optional<String> inSpace(PeerInfo from, String verb, String space, Permission forSystem) {
-        return space.equals(Spaces.SYSTEM) || from.hello().runsCalls()
-                ? nodesOr(forSystem, from)
-                : node.denial(Permission.CALL, from.identity(), PREFIX + verb + space);
+    private Optional<String> denialOfWrite(PeerInfo from, Command command) {
+        String space = command.space();
+        if (from.hello().runsCalls()) {
+            return Optional.empty();
+        } else if (space.equals(Spaces.SYSTEM) && command instanceof Command.Transaction(List<Write> writes)) {
+            List<String> keys = writes.stream().map(Write::key).limit(10).toList();
+            return admit(from, Action.change("write", "the registers " + keys + " of coordination itself"), ADMINISTER);
+        }
+        Action action;
+        if (command instanceof Command.Transaction(List<Write> writes)
+                && writes.getFirst().key().equals(Backups.MARK)) {
+            action = Action.change("restore", "the space " + space);
+        } else if (space.equals(PlanRegisters.SPACE) && PlanRegisters.changesPlans(command)) {
+            action = Action.change("write", "the registers of plans");
+        } else {
+            return denialOfUse(from, "write", space, ADMINISTER);
+        }
+        action = action.needs(Need.toCall(PREFIX + "write." + space));
+        if (space.equals(PlanRegisters.SPACE)) {
+            action = action.needs(
+                    PlanRegisters.evadesOwners(command) ? ADMINISTER_PLANS : ADMINISTER_PLANS.formerly(Need.NOTHING));
+        }
+        return gate.admit(List.of(from.identity()), action);
     }
 
-    private Optional<String> nodesOr(Permission permission, PeerInfo from) {
-        return from.hello().runsCalls()
-                ? Optional.empty()
-                : node.denial(permission, from.identity(), PREFIX + "operate");
+    private Optional<String> denialOfRead(PeerInfo from, String space) {
+        // The list of plans tries the registers first, and then gets it from a worker. That is no refusal to record.
+        if (space.equals(PlanRegisters.SPACE)
+                && !from.hello().runsCalls()
+                && !allows(from, Need.toCall(PREFIX + "read." + space))
+                && allows(from, LIST_PLANS)) {
+            return Optional.of(from.identity() + " may list the plans, but may not call " + PREFIX + "read." + space);
+        }
+        return denialOfUse(from, "read", space, READ_STATE);
+    }
+
+    private Optional<String> denialOfUse(PeerInfo from, String verb, String space, Need forSystem) {
+        if (from.hello().runsCalls()) {
+            return Optional.empty();
+        }
+        Need need = space.equals(Spaces.SYSTEM) ? forSystem : Need.toCall(PREFIX + verb + "." + space);
+        return gate.admit(
+                List.of(from.identity()),
+                new Action(Action.Kind.READ, verb, "the space " + space, Owner.UNKNOWN, List.of(need)));
+    }
+
+    private Optional<String> admit(PeerInfo from, Action action, Need ofClients) {
+        return gate.admit(List.of(from.identity()), from.hello().runsCalls() ? action : action.needs(ofClients));
+    }
+
+    private boolean allows(PeerInfo from, Need need) {
+        return gate.allows(List.of(from.identity()), Action.read("use", "plans").needs(need));
+    }
+
+    /// The request as it is carried out. Only those who administer plans may put back their owners, as a restore does.
+    Request withOwners(PeerInfo from, Request request) {
+        if (request instanceof Request.ToGroup(int group, Request.Propose propose)
+                && !from.hello().runsCalls()
+                && propose.command() instanceof Command.Transaction transaction
+                && transaction.space().equals(PlanRegisters.SPACE)
+                && (PlanRegisters.submitsPlan(transaction) || !allows(from, ADMINISTER_PLANS))) {
+            Command named = PlanRegisters.naming(from.identity(), transaction);
+            return new Request.ToGroup(group, new Request.Propose(propose.origin(), named, propose.votes()));
+        }
+        return request;
     }
 }

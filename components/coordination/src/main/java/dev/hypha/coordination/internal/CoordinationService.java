@@ -80,7 +80,7 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
     private CoordinationService(NodeBridge node) {
         CoordinationSettings settings = new CoordinationSettings(node);
         Set<NodeId> members = settings.members();
-        admission = new Admission(node);
+        admission = new Admission(node.gate());
         exchange = new Exchange(node, this::answer);
         directory = new Directory(
                 exchange,
@@ -177,11 +177,20 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
         }
         Optional<String> denial = server.flatMap(_ -> admission.denial(from, request));
         if (denial.isPresent()) {
-            warnOnce(from.hello().node(), denial.get());
-            return CompletableFuture.completedFuture(
-                    Reply.of(new Result.Refused(CoordinationException.Kind.DENIED, denial.get())));
+            return refusal(
+                    CoordinationException.Kind.DENIED, "node " + exchange.self() + " denied the call: " + denial.get());
         }
-        return answer(request);
+        Request admitted;
+        try {
+            admitted = admission.withOwners(from, request);
+        } catch (CoordinationException e) {
+            return refusal(e.kind(), "the commit has no room for the owners of its plans; write fewer at once");
+        }
+        return answer(admitted);
+    }
+
+    private static CompletableFuture<Reply> refusal(CoordinationException.Kind kind, String why) {
+        return CompletableFuture.completedFuture(Reply.of(new Result.Refused(kind, why)));
     }
 
     private CompletableFuture<Reply> answer(Request request) {

@@ -11,14 +11,16 @@ import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Entry;
 import dev.hypha.coordination.internal.state.Query;
-import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.security.Access;
+import dev.hypha.security.Authorizer;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
+import dev.hypha.security.internal.rights.Gate;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.Hello;
 import dev.hypha.transport.PeerInfo;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +30,17 @@ import org.junit.jupiter.api.Test;
 
 /// What a client needs for the requests of format 2.
 class AdmissionTest {
-    /// Denies everything, with what was asked for.
-    private final Admission admission = new Admission((NodeBridge) Proxy.newProxyInstance(
-            NodeBridge.class.getClassLoader(),
-            new Class<?>[] {NodeBridge.class},
-            (_, _, arguments) ->
-                    Optional.of(arguments[0] + " " + arguments[2].toString().replace("dev.hypha.coordination.", ""))));
+    private final List<String> asked = new ArrayList<>();
+
+    /// Denies everything, and notes what was asked for.
+    private final Admission admission = new Admission(new Gate(
+            access -> {
+                asked.add(access.permission() + " " + access.function().replace("dev.hypha.coordination.", ""));
+                return Authorizer.Decision.NO_RULE;
+            },
+            () -> new Access.Target(new NodeId("a"), Map.of()),
+            () -> Identity.LOCAL,
+            (_, _) -> {}));
 
     private String needs(Request.Action action) {
         PeerInfo client = new PeerInfo(
@@ -43,7 +50,9 @@ class AdmissionTest {
                 1,
                 Features.ALL,
                 "test");
-        return admission.denial(client, new Request.ToGroup(0, action)).orElseThrow();
+        asked.clear();
+        String denial = admission.denial(client, new Request.ToGroup(0, action)).orElseThrow();
+        return asked.isEmpty() ? denial : String.join(", ", asked);
     }
 
     private String needs(Command command) {

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 /// Makes and restores backups of registers. Locks, and the registers that end with a TTL or a lock, are left out. A
 /// failure is an [IllegalStateException] with `HYP-COORD-012`.
 public final class Backups {
+    /// A restore begins by deleting this key, by which the members know it and record it.
+    public static final String MARK = "$restore";
+
     /// Well below the limit of a commit, so that it also holds for many short registers.
     private static final int BATCH_BYTES = 128 * 1024;
 
@@ -146,7 +149,8 @@ public final class Backups {
     private static void restoreSpace(Coordination coordination, String space, List<BackupFile.Register> registers)
             throws InterruptedException {
         List<Write> writes = Stream.concat(
-                        keysOf(coordination, space).stream()
+                        Stream.concat(Stream.of(MARK), keysOf(coordination, space).stream())
+                                .distinct()
                                 .map(key -> new Write(space, key, Optional.empty(), Condition.always())),
                         registers.stream()
                                 .map(each ->

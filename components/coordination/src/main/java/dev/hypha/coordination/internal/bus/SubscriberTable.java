@@ -7,7 +7,9 @@ import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.net.Reply.Subscriber;
 import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.core.internal.bridge.NodeBridge;
-import dev.hypha.security.Permission;
+import dev.hypha.security.internal.rights.Action;
+import dev.hypha.security.internal.rights.Need;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
 import java.util.HashMap;
@@ -188,7 +190,22 @@ final class SubscriberTable {
     private Optional<String> denial(PeerInfo peer, String verb, String topic) {
         return peer.hello().runsCalls()
                 ? Optional.empty()
-                : node.denial(Permission.CALL, peer.identity(), "dev.hypha.coordination." + verb + "." + topic);
+                : node.gate()
+                        .admit(List.of(peer.identity()), action(verb, topic))
+                        .map(why -> "node " + exchange.self() + " denied the call: " + why);
+    }
+
+    private static Action action(String verb, String topic) {
+        Need need = Need.toCall("dev.hypha.coordination." + verb + "." + topic);
+        return new Action(Action.Kind.READ, verb + " to", "the topic " + topic, Owner.UNKNOWN, List.of(need));
+    }
+
+    /// Subscribers are reviewed each second, but one that stays refused gets one line in the record.
+    private Optional<String> denial(PeerInfo peer, Subscriber subscriber, Map<Long, String> before) {
+        return Optional.ofNullable(before.get(subscriber.id()))
+                .filter(_ -> !peer.hello().runsCalls()
+                        && !node.gate().allows(List.of(peer.identity()), action("subscribe", subscriber.topic())))
+                .or(() -> denial(peer, "subscribe", subscriber.topic()));
     }
 
     private void rebuild() {
@@ -206,12 +223,13 @@ final class SubscriberTable {
                                 each.tail()),
                         via));
         own.values().forEach(each -> add.accept(each, exchange.self()));
+        Map<Long, String> before = Map.copyOf(refused);
         refused.clear();
         for (boolean ofWorkers : List.of(true, false)) { // a client cannot take over the id of a worker's subscriber
             heard.forEach((via, list) -> list.subscribers().all().stream()
                     .filter(each -> list.from().hello().runsCalls() == ofWorkers
                             && (ofWorkers || each.node().equals(via)))
-                    .forEach(each -> denial(list.from(), "subscribe", each.topic())
+                    .forEach(each -> denial(list.from(), each, before)
                             .ifPresentOrElse(why -> refused.put(each.id(), why), () -> add.accept(each, via))));
         }
         if (!all.equals(byId)) {
