@@ -132,6 +132,15 @@ public final class Units {
         return new Requests(runtime).signers();
     }
 
+    /// Asks the workers who has started the temporary units of `hypha run`.
+    ///
+    /// @param listing from [#list]
+    /// @return identities, by the versions of the temporary units among its copies
+    /// @throws InterruptedException if the thread is interrupted
+    public Map<String, String> owners(UnitListing listing) throws InterruptedException {
+        return new Requests(runtime).owners(listing);
+    }
+
     private Deployer deployer(DeployKey key) {
         return new Deployer(new Requests(runtime), state -> Signed.of(state, key.publicKey(), key::sign), progress);
     }

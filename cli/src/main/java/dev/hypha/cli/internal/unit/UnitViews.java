@@ -1,5 +1,7 @@
 package dev.hypha.cli.internal.unit;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.cli.internal.support.ClusterCommand;
 import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cli.internal.support.DisplayText;
@@ -16,6 +18,7 @@ import dev.hypha.units.UnitListing;
 import dev.hypha.units.Units;
 import dev.hypha.units.UnitsCatalogue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -48,12 +51,15 @@ final class UnitViews {
             all.missing().forEach((node, why) -> warn("node " + node + " is left out: " + why));
             all.off().forEach((node, why) -> warn("node " + node + " takes no units: " + why));
             List<List<UnitCopy>> versions = select(all.byVersion());
+            Map<String, String> owners = Units.of(runtime).owners(all);
             if (output.isJson()) {
-                out().println(RecordJson.of(
-                                versions.stream().flatMap(List::stream).toList())
-                        .toPrettyString());
+                JsonNode copies =
+                        RecordJson.of(versions.stream().flatMap(List::stream).toList());
+                copies.forEach(each -> ((ObjectNode) each)
+                        .put("owner", owners.getOrDefault(each.path("version").asText(), "")));
+                out().println(copies.toPrettyString());
             } else {
-                print(versions, Units.of(runtime));
+                print(versions, owners, Units.of(runtime));
             }
             boolean hasFailed = versions.stream()
                     .flatMap(List::stream)
@@ -67,7 +73,8 @@ final class UnitViews {
 
         abstract List<List<UnitCopy>> select(List<List<UnitCopy>> versions);
 
-        abstract void print(List<List<UnitCopy>> versions, Units units) throws InterruptedException;
+        abstract void print(List<List<UnitCopy>> versions, Map<String, String> owners, Units units)
+                throws InterruptedException;
 
         static boolean isActive(List<UnitCopy> copies) {
             return copies.stream().anyMatch(UnitCopy::active);
@@ -86,12 +93,13 @@ final class UnitViews {
         }
 
         @Override
-        void print(List<List<UnitCopy>> versions, Units units) {
+        void print(List<List<UnitCopy>> versions, Map<String, String> owners, Units units) {
             if (versions.isEmpty()) {
                 out().println("no units");
                 return;
             }
-            Table table = new Table("VERSION", "ACTIVE", "KIND", "BYTES", "DEPLOYED", "WORKERS", "RUNNING", "CALLS");
+            Table table =
+                    new Table("VERSION", "ACTIVE", "KIND", "BYTES", "DEPLOYED", "WORKERS", "RUNNING", "CALLS", "OWNER");
             for (List<UnitCopy> copies : versions) {
                 UnitContent content = UnitListing.contentOf(copies);
                 table.add(
@@ -108,7 +116,8 @@ final class UnitViews {
                                 .collect(Collectors.joining(", ")),
                         Integer.toString(
                                 copies.stream().mapToInt(UnitCopy::running).sum()),
-                        Long.toString(copies.stream().mapToLong(UnitCopy::calls).sum()));
+                        Long.toString(copies.stream().mapToLong(UnitCopy::calls).sum()),
+                        owners.getOrDefault(copies.getFirst().version(), "-"));
             }
             table.print(out());
             versions.stream()
@@ -143,7 +152,7 @@ final class UnitViews {
         }
 
         @Override
-        void print(List<List<UnitCopy>> versions, Units units) throws InterruptedException {
+        void print(List<List<UnitCopy>> versions, Map<String, String> owners, Units units) throws InterruptedException {
             List<UnitCopy> copies = versions.getFirst();
             UnitContent content = UnitListing.contentOf(copies);
             Table facts = new Table();
@@ -151,6 +160,7 @@ final class UnitViews {
             facts.add("kind", content.kind());
             facts.add("deployed", content.deployed().toString());
             facts.add("hash", content.hash());
+            Optional.ofNullable(owners.get(copies.getFirst().version())).ifPresent(owner -> facts.add("owner", owner));
             Optional.ofNullable(units.signers().get(unit.split(":", 2)[0]))
                     .ifPresent(key -> facts.add("signed by", key));
             new TreeMap<>(content.options()).forEach((name, value) -> facts.add("option", name + "=" + value));

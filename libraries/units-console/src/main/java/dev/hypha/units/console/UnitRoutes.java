@@ -34,8 +34,9 @@ record UnitRoutes(ClusterRuntime runtime) {
             long bytes,
             String hash,
             List<String> functions,
-            List<UnitOnNode> nodes) {
-        static UnitVersion of(List<UnitCopy> copies) {
+            List<UnitOnNode> nodes,
+            String owner) {
+        static UnitVersion of(List<UnitCopy> copies, Map<String, String> owners) {
             UnitContent content = UnitListing.contentOf(copies);
             return new UnitVersion(
                     copies.getFirst().version(),
@@ -47,7 +48,8 @@ record UnitRoutes(ClusterRuntime runtime) {
                     content.functions(),
                     copies.stream()
                             .map(it -> new UnitOnNode(it.node(), it.state(), it.trouble(), it.running(), it.calls()))
-                            .toList());
+                            .toList(),
+                    owners.getOrDefault(copies.getFirst().version(), ""));
         }
     }
 
@@ -74,6 +76,7 @@ record UnitRoutes(ClusterRuntime runtime) {
 
     private UnitList units(User user) throws InterruptedException {
         UnitListing all = Units.of(runtime).list();
+        Map<String, String> owners = Units.of(runtime).owners(all);
         boolean seesAll = all.copies().stream().allMatch(each -> user.mayRead(each.node()));
         return new UnitList(
                 all.byVersion().stream()
@@ -81,7 +84,7 @@ record UnitRoutes(ClusterRuntime runtime) {
                                 .filter(each -> user.mayRead(each.node()))
                                 .toList())
                         .filter(copies -> !copies.isEmpty())
-                        .map(UnitVersion::of)
+                        .map(copies -> UnitVersion.of(copies, owners))
                         .toList(),
                 seesAll ? all.warnings() : List.of(),
                 List.copyOf(visible(all.off(), user).keySet()),

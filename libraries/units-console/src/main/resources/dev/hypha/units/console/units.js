@@ -18,7 +18,7 @@ function Versions({ versions, warnings, workersWithoutUnits, missing }) {
   return html`
     ${versions.length === 0 && html`<${Empty} title="No units yet"><code>hypha unit deploy</code> brings code to running workers.<//>`}
     <${Table} label="Units" rows=${versions} id=${(it) => it.version}
-      columns=${["Version", "Kind", "Deployed", "Workers", "Running", "Calls"]}
+      columns=${["Version", "Kind", "Deployed", "Workers", "Running", "Calls", "Owner"]}
       cells=${(it) => [
         html`<a href="#/${withQuery("units", { version: it.version })}">${it.version}</a> ${it.active && html`<${Badge} state="active" tone="good" />`}`,
         it.kind,
@@ -26,6 +26,7 @@ function Versions({ versions, warnings, workersWithoutUnits, missing }) {
         [...Map.groupBy(it.nodes, (node) => node.state)].map(([state, nodes]) => `${nodes.length} ${state}`).join(", "),
         sum(it.nodes, "running"),
         sum(it.nodes, "calls"),
+        it.owner,
       ]} />
     ${warnings.map((text) => html`<p key=${text}>${text}</p>`)}
     ${workersWithoutUnits.length > 0 && html`<p class="muted">These workers trust no key, and take no units: ${workersWithoutUnits.join(", ")}</p>`}

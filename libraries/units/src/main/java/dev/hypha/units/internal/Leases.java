@@ -5,24 +5,29 @@ import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import dev.hypha.core.internal.bridge.OutputCapture;
 import dev.hypha.core.internal.bridge.UnitHost;
+import dev.hypha.security.internal.rights.Owner;
+import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.JvmDefaults;
 import dev.hypha.units.UnitException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The [TemporaryUnit]s of this worker. Each lasts while its owner is connected. They are in no register and in no
+/// The [TemporaryUnit]s of this worker. Each lasts while its client is connected. They are in no register and in no
 /// state on the disk, so nothing has to be removed after a crash. Thread safe.
 final class Leases {
-    /// Lets an owner replace a broken connection.
+    /// Lets a client replace a broken connection.
     private static final Duration GRACE = Duration.ofSeconds(3);
 
     private final NodeBridge node;
     private final States states;
     private final Versions versions;
     private final Transfers transfers;
+    private final UnitRights rights;
     private final Map<String, Lease> byVersion = new HashMap<>();
 
     /// What the code of a unit has printed since its owner last asked.
@@ -34,13 +39,15 @@ final class Leases {
 
     private static final class Lease {
         final UnitState state;
-        final NodeId owner;
+        final NodeId client;
+        final Owner owner;
         final OutputBuffer output = new OutputBuffer(System::nanoTime);
         final OutputCapture capture;
         long seenNanos = System.nanoTime();
 
-        Lease(UnitState state, NodeId owner, UnitHost host) {
+        Lease(UnitState state, NodeId client, Owner owner, UnitHost host) {
             this.state = state;
+            this.client = client;
             this.owner = owner;
             capture = OutputCapture.start(() -> host.runsOnThisThread(state.active()), output);
         }
@@ -51,27 +58,54 @@ final class Leases {
         this.states = states;
         this.versions = versions;
         this.transfers = transfers;
+        this.rights = new UnitRights(node.gate());
     }
 
     /// Loads a unit whose files the owner has uploaded, and answers with this worker's zone and locale.
-    Reply begin(Signed signed, NodeId owner) throws InterruptedException {
+    Reply begin(Signed signed, NodeId client) throws InterruptedException {
         UnitState state = states.verify(signed);
         // Else an old state of a deployed unit could come back this way, or another client could read the output.
-        if (!state.active().equals(TemporaryUnit.versionOf(owner))) {
-            throw new UnitException("HYP-UNIT-004 " + state.name() + " was not signed as the temporary unit of " + owner
-                    + "; start the program with 'hypha run'");
+        if (!state.active().equals(TemporaryUnit.versionOf(client))) {
+            throw new UnitException("HYP-UNIT-004 " + state.name() + " was not signed as the temporary unit of "
+                    + client + "; start the program with 'hypha run'");
         }
-        synchronized (this) {
-            byVersion.computeIfAbsent(state.active(), _ -> new Lease(state, owner, node.units()));
-            versions.follow(state);
+        Lease lease = open(state, client);
+        boolean isOffered = false;
+        try {
+            List<String> functions = versions.load(state.active()).functions().stream()
+                    .map(FunctionDescriptor::name)
+                    .sorted()
+                    .toList();
+            rights.offer(state.active(), lease.owner, functions);
+            isOffered = true;
+        } finally {
+            if (!isOffered) { // or a call would load it, with functions that nobody has looked at
+                end(lease);
+            }
         }
-        var _ = versions.load(state.active());
         return Reply.of(JvmDefaults.text());
     }
 
-    synchronized Output takeOutput(NodeId owner, boolean isLast) {
-        @Nullable Lease lease = byVersion.get(TemporaryUnit.versionOf(owner));
-        if (lease == null) {
+    private synchronized Lease open(UnitState state, NodeId client) {
+        Owner owner = Optional.ofNullable(byVersion.get(state.active()))
+                .map(known -> known.owner)
+                .orElseGet(rights::caller);
+        rights.load(state.active(), owner);
+        Lease lease = byVersion.computeIfAbsent(state.active(), _ -> new Lease(state, client, owner, node.units()));
+        versions.follow(state);
+        return lease;
+    }
+
+    /// The owner of each version.
+    synchronized Map<String, String> owners() {
+        Map<String, String> owners = new TreeMap<>();
+        byVersion.forEach((version, lease) -> owners.put(version, lease.owner.name()));
+        return owners;
+    }
+
+    synchronized Output takeOutput(NodeId client, boolean isLast) {
+        @Nullable Lease lease = byVersion.get(TemporaryUnit.versionOf(client));
+        if (lease == null || !rights.mayTakeOutput(lease.state.active(), lease.owner, isLast)) {
             return Output.NOT_LEASED;
         }
         if (isLast) {
@@ -81,22 +115,24 @@ final class Leases {
         return new Output(true, printed.lines(), printed.dropped());
     }
 
-    /// Ends the units whose owners are gone, and keeps the files of the others.
+    /// Ends the units whose clients are gone, and keeps the files of the others.
     synchronized void tend() {
         for (Lease each : List.copyOf(byVersion.values())) {
-            if (node.peersWithAbsent().containsKey(each.owner)) {
+            if (node.peersWithAbsent().containsKey(each.client)) {
                 each.seenNanos = System.nanoTime();
-                transfers.renewProposals(each.owner);
+                transfers.renewProposals(each.client);
             } else if (System.nanoTime() - each.seenNanos > GRACE.toNanos()) {
+                rights.abandoned(each.state.active(), each.owner);
                 end(each);
             }
         }
     }
 
-    private void end(Lease lease) {
-        byVersion.remove(lease.state.active());
-        versions.follow(lease.state.removing(lease.state.name()));
-        lease.capture.close();
+    private synchronized void end(Lease lease) {
+        if (byVersion.remove(lease.state.active(), lease)) {
+            versions.follow(lease.state.removing(lease.state.name()));
+            lease.capture.close();
+        }
     }
 
     synchronized void close() {

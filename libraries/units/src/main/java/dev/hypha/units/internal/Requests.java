@@ -114,7 +114,7 @@ public record Requests(DistributedRuntime runtime) {
     /// Asks all workers for the keys that have signed their units.
     public Map<String, String> signers() throws InterruptedException {
         Map<String, String> keys = new TreeMap<>();
-        for (JoinHandle<WorkerStatus> each : askStatus().values()) {
+        for (JoinHandle<WorkerStatus> each : askStatus(workers()).values()) {
             if (each.outcome() instanceof Outcome.Success(var status)) {
                 Optional.ofNullable(status.signers()).ifPresent(keys::putAll);
             }
@@ -122,9 +122,25 @@ public record Requests(DistributedRuntime runtime) {
         return keys;
     }
 
+    /// Asks the workers that have listed temporary units for their owners.
+    public Map<String, String> owners(UnitListing listing) throws InterruptedException {
+        List<NodeId> having = listing.copies().stream()
+                .filter(each -> each.version().startsWith(TemporaryUnit.PREFIX))
+                .map(UnitCopy::node)
+                .distinct()
+                .toList();
+        Map<String, String> owners = new TreeMap<>();
+        for (JoinHandle<WorkerStatus> each : askStatus(having).values()) {
+            if (each.outcome() instanceof Outcome.Success(var status)) {
+                Optional.ofNullable(status.owners()).ifPresent(owners::putAll);
+            }
+        }
+        return owners;
+    }
+
     /// Asks all workers for their versions.
     public UnitListing list() throws InterruptedException {
-        SortedMap<NodeId, JoinHandle<WorkerStatus>> asked = askStatus();
+        SortedMap<NodeId, JoinHandle<WorkerStatus>> asked = askStatus(workers());
         List<UnitCopy> copies = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         Map<NodeId, String> off = new TreeMap<>();
@@ -146,11 +162,10 @@ public record Requests(DistributedRuntime runtime) {
         return new UnitListing(copies, warnings.stream().distinct().toList(), off, missing);
     }
 
-    private SortedMap<NodeId, JoinHandle<WorkerStatus>> askStatus() {
+    private SortedMap<NodeId, JoinHandle<WorkerStatus>> askStatus(List<NodeId> workers) {
         SortedMap<NodeId, JoinHandle<WorkerStatus>> asked = new TreeMap<>();
-        workers()
-                .forEach(each ->
-                        asked.put(each, start(each, UnitFunctionsCalls.status().within(QUESTION))));
+        workers.forEach(
+                each -> asked.put(each, start(each, UnitFunctionsCalls.status().within(QUESTION))));
         return asked;
     }
 }

@@ -27,6 +27,8 @@ import java.util.function.Function;
 /// The code of one `hypha run` on a running cluster. It gives the code to each worker, also to those that join or
 /// restart later, and fetches what the code prints. Workers keep it while this client is connected ([Leases]).
 public final class TemporaryUnit implements AutoCloseable {
+    static final String PREFIX = "run-";
+
     private static final Duration PERIOD = Duration.ofMillis(200);
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(10);
     private static final Duration LAST_ANSWER = Duration.ofSeconds(5);
@@ -77,7 +79,7 @@ public final class TemporaryUnit implements AutoCloseable {
     }
 
     static String versionOf(NodeId owner) {
-        return "run-" + Digest.of(UTF_8.encode(owner.name())).substring(0, 20) + ":1";
+        return PREFIX + Digest.of(UTF_8.encode(owner.name())).substring(0, 20) + ":1";
     }
 
     /// What calls name to run in this unit.

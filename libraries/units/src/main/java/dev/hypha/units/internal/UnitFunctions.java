@@ -13,7 +13,7 @@ final class UnitFunctions {
     /// Returns the JSON of the latest state that the worker can verify.
     @DistributedFunction(name = NAME + "state", idempotent = true)
     static Reply state(String name) throws InterruptedException {
-        return here().answer(worker -> Reply.of(Json.write(worker.states().latest(name))));
+        return here().answer(worker -> worker.state(name));
     }
 
     /// Returns the files that the caller must [#put]. When there are none, the worker has checked the version.
@@ -44,7 +44,7 @@ final class UnitFunctions {
     /// Stores a state. The text is [States#OVERTAKEN] if another one came first.
     @DistributedFunction(name = NAME + "commit", idempotent = true)
     static Reply commit(Signed next) throws InterruptedException {
-        return here().answer(worker -> Reply.of(worker.states().commit(next) ? "" : States.OVERTAKEN));
+        return here().answer(worker -> worker.commit(next));
     }
 
     /// Applies a stored state. The text is a warning, or empty.

@@ -107,7 +107,9 @@ public final class UnitService implements NodeService, Consumer<String> {
 
     WorkerStatus status() throws InterruptedException {
         @Nullable UnitWorker enabled = worker;
-        return enabled == null ? new WorkerStatus(Requests.OFF, List.of(), List.of(), Map.of()) : enabled.status();
+        return enabled == null
+                ? new WorkerStatus(Requests.OFF, List.of(), List.of(), Map.of(), Map.of())
+                : enabled.status();
     }
 
     @Override

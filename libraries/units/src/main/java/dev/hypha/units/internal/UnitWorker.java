@@ -46,6 +46,7 @@ final class UnitWorker {
     private final Transfers transfers;
     private final Versions versions;
     private final Leases leases;
+    private final UnitRights rights;
     private final Set<NodeId> toMeet = ConcurrentHashMap.newKeySet();
     private final Semaphore registersChanged = new Semaphore(0);
     private final List<Thread> threads;
@@ -61,6 +62,7 @@ final class UnitWorker {
     private UnitWorker(NodeBridge node, Set<String> trusted) {
         this.node = node;
         workers = new Workers(node);
+        rights = new UnitRights(node.gate());
         folder = UnitFolder.open(Optional.ofNullable(node.settings().get(UnitsLibrary.FOLDER.text()))
                 .filter(path -> !path.isEmpty())
                 .map(Path::of));
@@ -216,8 +218,22 @@ final class UnitWorker {
 
     // ---- requests
 
-    States states() {
-        return states;
+    Reply state(String name) throws InterruptedException {
+        rights.prepare(name);
+        return Reply.of(Json.write(states.latest(name)));
+    }
+
+    Reply commit(Signed next) throws InterruptedException {
+        UnitState wanted = states.verify(next);
+        rights.commit(states.latest(wanted.name()), wanted);
+        return Reply.of(states.commit(next) ? "" : States.OVERTAKEN);
+    }
+
+    /// Reads the next state of a deployed unit, if the caller may change those.
+    private UnitState prepared(Signed next) {
+        UnitState state = states.verify(next);
+        rights.prepare(state.name());
+        return state;
     }
 
     Transfers transfers() {
@@ -229,7 +245,8 @@ final class UnitWorker {
     }
 
     Reply propose(Signed next, String version, NodeId deployer) {
-        UnitState.Version added = states.verify(next).require(version);
+        boolean isTemporary = version.equals(TemporaryUnit.versionOf(deployer));
+        UnitState.Version added = (isTemporary ? states.verify(next) : prepared(next)).require(version);
         List<Blob> missing = transfers.expect(added, deployer);
         if (missing.isEmpty()) {
             versions.check(added);
@@ -238,7 +255,7 @@ final class UnitWorker {
     }
 
     Reply prepare(Signed next, boolean acceptsChanges) throws InterruptedException {
-        UnitState wanted = states.verify(next);
+        UnitState wanted = prepared(next);
         UnitState now = states.latest(wanted.name());
         serve();
         CatalogueSet added = versions.load(now.require(wanted.active()).version());
@@ -251,13 +268,13 @@ final class UnitWorker {
 
     /// Runs a function of the version that is to become active.
     Reply check(Signed next, String function) throws InterruptedException {
-        String version = states.verify(next).active();
+        String version = prepared(next).active();
         new TrialCall(new Requests(node.runtime()), version, versions.load(version)).run(function);
         return Reply.OK;
     }
 
     Reply users(Signed next, String unit) {
-        var _ = states.verify(next);
+        var _ = prepared(next);
         for (UnitPins library : Services.load(UnitPins.class)) {
             library.pinning(node, unit).ifPresent(work -> {
                 throw new UnitException("HYP-UNIT-008 " + unit + " cannot be removed: " + work);
@@ -267,6 +284,7 @@ final class UnitWorker {
     }
 
     Reply apply(Signed stored) {
+        rights.apply(states.verify(stored));
         states.take(stored);
         transfers.endProposals();
         serve();
@@ -295,6 +313,7 @@ final class UnitWorker {
                                 states.untrusted().stream().flatMap(versions::copiesOf))
                         .toList(),
                 warnings,
-                states.signers());
+                states.signers(),
+                leases.owners());
     }
 }

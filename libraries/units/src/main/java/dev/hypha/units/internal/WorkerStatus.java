@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param off why it takes none; empty if it does
 /// @param signers the key of each unit's last change; null from a release
+/// @param owners the owner of each temporary unit by its version; null from a release
 record WorkerStatus(
         String off,
         List<UnitCopy> copies,
         List<String> warnings,
-        @Nullable Map<String, String> signers) {}
+        @Nullable Map<String, String> signers,
+        @Nullable Map<String, String> owners) {}

@@ -12,6 +12,7 @@ import dev.hypha.units.Units;
 import dev.hypha.units.UnitsCatalogue;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /// The table `units`. It has no options of units, which may be secret.
@@ -29,7 +30,8 @@ public final class UnitTables implements TableProvider {
             Instant deployedAt,
             long bytes,
             String hash,
-            List<String> functions) {}
+            List<String> functions,
+            String owner) {}
 
     /// For [java.util.ServiceLoader].
     public UnitTables() {}
@@ -51,6 +53,7 @@ public final class UnitTables implements TableProvider {
     private static void read(ClusterScan scan, Consumer<UnitRow> rows) throws InterruptedException {
         scan.require(Permission.READ_STATE, Access.SOME_FUNCTION);
         UnitListing all = Units.of(scan.runtime()).list();
+        Map<String, String> owners = Units.of(scan.runtime()).owners(all);
         all.missing().forEach(scan::missing);
         all.copies().stream()
                 .filter(it -> scan.admits(it.node()))
@@ -66,6 +69,7 @@ public final class UnitTables implements TableProvider {
                         it.content().deployed(),
                         it.content().bytes(),
                         it.content().hash(),
-                        it.content().functions())));
+                        it.content().functions(),
+                        owners.getOrDefault(it.version(), ""))));
     }
 }

@@ -1,0 +1,174 @@
+package dev.hypha.units;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.Call;
+import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeId;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.OutputBuffer;
+import dev.hypha.security.Identity;
+import dev.hypha.security.Permission;
+import dev.hypha.security.policy.Policy;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.units.internal.KeyFile;
+import dev.hypha.units.internal.TemporaryUnit;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Every request about units against each kind of caller. The functions of the unit are those of `orders`.
+class UnitRightsTest implements TemporaryUnit.Listener {
+    private static final List<String> CALLERS = List.of("nobody", "payroll", "orders", "reader", "operator");
+    private static final String TABLE = """
+            request  | nobody | payroll | orders | reader | operator | functions
+            run      | -      | -       | yes    | -      | yes      | propose put lease output
+            renew    | -      | -       | yes    | -      | yes      | lease output
+            deploy   | -      | -       | -      | -      | yes      | state propose put commit apply
+            activate | -      | -       | -      | -      | yes      | state prepare check commit apply
+            remove   | -      | -       | -      | -      | yes      | state users commit apply
+            list     | -      | -       | -      | yes    | yes      | status
+            """;
+
+    /// They answer only workers.
+    private static final List<String> BETWEEN_WORKERS = List.of("send", "exchange");
+
+    private static final Policy POLICY = Policy.builder()
+            .version(2)
+            .allow(
+                    "staff",
+                    rule -> rule.principals("hypha:*", identity("operator"))
+                            .functions("*")
+                            .permissions(Permission.values()))
+            .allow("reader", rule -> rule.principals(identity("reader")).permissions(Permission.READ_STATE))
+            .allow("orders", rule -> running(rule, "orders", "shop.Shop.*"))
+            .allow("payroll", rule -> running(rule, "payroll", "shop.Payroll.*"))
+            .allow("partner", rule -> running(rule, "partner", "shop.Shop.*"))
+            .build();
+
+    private final List<String> refusals = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private static Policy.Scope running(Policy.Scope rule, String team, String functions) {
+        return rule.principals(identity(team))
+                .permissions(Permission.CALL, Permission.ADMINISTER)
+                .functions("dev.hypha.units.*", functions);
+    }
+
+    private static String identity(String client) {
+        return "spiffe://shop/client/" + client;
+    }
+
+    private static List<List<String>> rows() {
+        return TABLE.lines()
+                .skip(1)
+                .map(line -> List.of(line.split(" *\\| ", -1)))
+                .toList();
+    }
+
+    @Test
+    void theTableHasEveryFunction() {
+        Set<String> listed = new TreeSet<>(BETWEEN_WORKERS);
+        rows().forEach(row -> listed.addAll(List.of(row.getLast().split(" ", -1))));
+        assertEquals(
+                listed,
+                new UnitsCatalogue()
+                        .functions().stream()
+                                .map(each -> each.name().replace("dev.hypha.units.", ""))
+                                .collect(Collectors.toSet()));
+    }
+
+    @Test
+    void eachCallerGetsWhatTheTableSays() throws Exception {
+        try (Nodes nodes = Nodes.start(1, folder, "", (_, node) -> node.policy(POLICY))) {
+            nodes.key().write(folder.resolve("key"));
+            for (List<String> row : rows()) {
+                List<String> found = new ArrayList<>();
+                for (String caller : CALLERS) {
+                    refusals.clear();
+                    send(row.getFirst(), nodes, caller);
+                    refusals.forEach(why -> assertHas(why, "HYP-AUTH-001", caller + " may not"));
+                    found.add(refusals.isEmpty() ? "yes" : "-");
+                }
+                assertEquals(row.subList(1, row.size() - 1), found, row.getFirst());
+            }
+            // The same rights as the owner's are not enough.
+            refusals.clear();
+            send("renew", nodes, "partner");
+            assertHas(refusals, "HYP-AUTH-001", "work of " + identity("orders"));
+        }
+    }
+
+    private void send(String request, Nodes nodes, String caller) throws InterruptedException {
+        Units units = Units.of(as(nodes, caller));
+        try {
+            switch (request) {
+                case "run" -> {
+                    try (TemporaryUnit unit = unit(nodes, caller)) {
+                        assertEquals(unit.start() ? List.of(identity(caller)) : List.of(), owners(nodes));
+                    }
+                    Await.until(() -> nodes.units().list().copies().isEmpty());
+                }
+                case "renew" -> {
+                    try (TemporaryUnit first = unit(nodes, "orders");
+                            TemporaryUnit second = unit(nodes, caller)) {
+                        assertTrue(first.start());
+                        var _ = second.start();
+                        assertEquals(List.of(identity("orders")), owners(nodes));
+                    }
+                }
+                case "deploy" -> units.deploy(Deployment.of("shop:1", ShopBuild.of("1")), nodes.key());
+                case "activate" -> units.checking("shop.Shop.isReady").activate("shop:1", nodes.key());
+                case "remove" -> units.remove("shop", nodes.key(), Duration.ofMinutes(1));
+                case "list" -> refusals.addAll(units.list().missing().values());
+                default -> throw new IllegalArgumentException(request);
+            }
+        } catch (UnitException e) {
+            refusals.add(e.getMessage());
+        }
+    }
+
+    private static List<String> owners(Nodes nodes) throws InterruptedException {
+        return List.copyOf(nodes.units().owners(nodes.units().list()).values());
+    }
+
+    private TemporaryUnit unit(Nodes nodes, String caller) {
+        return new TemporaryUnit(
+                as(nodes, caller), List.of(ShopBuild.of("1")), KeyFile.read(folder.resolve("key")), this);
+    }
+
+    /// The cluster's client, with a user behind each call. So all callers have the same name as nodes.
+    private static DistributedRuntime as(Nodes nodes, String caller) {
+        ClusterRuntime client = nodes.cluster().client();
+        return (DistributedRuntime) Proxy.newProxyInstance(
+                client.getClass().getClassLoader(),
+                new Class<?>[] {DistributedRuntime.class, NodeServices.Owner.class},
+                (_, method, arguments) -> method.getName().equals("spawn")
+                        ? client.spawnFor(new Identity(identity(caller)), (Call<?>) arguments[0])
+                        : method.invoke(client, arguments));
+    }
+
+    @Override
+    public void printed(NodeId worker, OutputBuffer.Printed output) {}
+
+    @Override
+    public void loaded(NodeId worker, String defaults) {}
+
+    @Override
+    public void refused(NodeId worker, String why) {
+        refusals.add(why);
+    }
+}
