@@ -2,6 +2,9 @@ package dev.hypha.blobs.internal;
 
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.security.Identity;
+import dev.hypha.security.internal.rights.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +77,13 @@ final class BlobFunctions {
 
     @DistributedFunction(name = BlobsLibrary.FUNCTIONS + "remove", idempotent = true)
     static boolean remove(String name) {
+        List<Identity> callers = TaskContext.current().callerIdentities().stream()
+                .map(Identity::new)
+                .toList();
+        // The right of this function is all that it takes, so the gate only records.
+        var _ = NodeBridge.of(TaskContext.current().runtime())
+                .gate()
+                .admit(callers, Action.change("remove", "the shared value " + name));
         return here().leases().endNamed(name);
     }
 

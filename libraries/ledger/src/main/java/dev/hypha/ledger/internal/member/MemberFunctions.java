@@ -2,9 +2,13 @@ package dev.hypha.ledger.internal.member;
 
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.ledger.LedgerException;
 import dev.hypha.ledger.internal.state.Action;
+import dev.hypha.security.Identity;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 
 /// What a member offers to its own cluster. There is a function for each right, so that a policy can tell them apart.
 final class MemberFunctions {
@@ -46,11 +50,27 @@ final class MemberFunctions {
         return question instanceof Question.Status ? Right.STATUS : Right.READ;
     }
 
+    /// The right of the function is all that it takes, so the gate only records.
+    private static void record(String ledger, Action action) {
+        String verb = action instanceof Action.Vote(long proposal, boolean approves)
+                ? "vote " + (approves ? "for" : "against") + " proposal " + proposal
+                : action.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        List<Identity> callers = TaskContext.current().callerIdentities().stream()
+                .map(Identity::new)
+                .toList();
+        var _ = NodeBridge.of(TaskContext.current().runtime())
+                .gate()
+                .admit(callers, dev.hypha.security.internal.rights.Action.change(verb, "in the ledger " + ledger));
+    }
+
     private static byte[] answer(String ledger, byte[] bytes, Right granted) throws InterruptedException {
         Question question = Question.CODEC.decode(bytes);
         if (rightFor(question) != granted) {
             throw new LedgerException(
                     "HYP-LEDGER-003 this question needs the right " + rightFor(question) + ", not " + granted);
+        }
+        if (granted == Right.GOVERN && question instanceof Question.Act act) {
+            record(ledger, act.action());
         }
         LedgerService service = LedgerService.of(TaskContext.current().runtime());
         return Answer.CODEC.encode(MemberLink.to(() -> service.member(ledger))
