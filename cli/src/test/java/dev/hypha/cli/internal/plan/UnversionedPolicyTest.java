@@ -1,0 +1,107 @@
+package dev.hypha.cli.internal.plan;
+
+import static dev.hypha.cli.internal.plan.TeamCluster.calling;
+import static dev.hypha.cli.internal.plan.TeamCluster.identity;
+import static dev.hypha.cli.internal.plan.TeamCluster.plan;
+import static dev.hypha.cli.internal.plan.TeamCluster.waiting;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.hypha.coordination.Condition;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.CoordinationException;
+import dev.hypha.coordination.Registers;
+import dev.hypha.coordination.internal.backup.Backups;
+import dev.hypha.rollout.Rollout;
+import dev.hypha.rollout.RolloutState;
+import dev.hypha.rollout.Rollouts;
+import dev.hypha.rollout.internal.PlanReader;
+import dev.hypha.rollout.internal.PlanRecord;
+import dev.hypha.rollout.internal.PlanStore;
+import dev.hypha.rollout.internal.PlanWriter;
+import dev.hypha.security.Identity;
+import dev.hypha.security.internal.rights.Owner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A policy without a version allows what it once allowed, except what one of its rules denies.
+@Timeout(300)
+class UnversionedPolicyTest {
+    private static TeamCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        cluster = new TeamCluster(folder, "");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private static RolloutState endOf(Rollout rollout) throws InterruptedException {
+        return rollout.await().plan().state();
+    }
+
+    @Test
+    void onlyWhatARuleDeniesIsRefused() throws Exception {
+        Rollouts orders = cluster.rollouts("orders");
+        assertEquals(RolloutState.COMPLETED, endOf(orders.submit(calling("unnamed", "plans.other.tidy"))));
+        assertEquals(RolloutState.FAILED, endOf(orders.submit(calling("denied", "plans.payroll.pay"))));
+        assertEquals(
+                List.of("denied"), cluster.rollouts("payroll").find("denied").cancel());
+        assertThrows(CoordinationException.class, cluster.rollouts("payroll").find("denied")::takeOver);
+        assertEquals(List.of(), TeamSteps.ranIn("denied"));
+    }
+
+    @Test
+    void namingAUserWithoutRulesLiftsNoDenial() throws Exception {
+        Rollouts rollouts = cluster.rollouts("orders").forUser(new Identity(identity("nobody")));
+        assertEquals(RolloutState.FAILED, endOf(rollouts.submit(calling("behind", "plans.orders.refund"))));
+        assertEquals(List.of(), TeamSteps.ranIn("behind"));
+    }
+
+    /// As the clients of earlier releases do, and with an owner of its choice.
+    @Test
+    void aClientThatStoresAPlanItselfIsItsOwner() throws Exception {
+        Coordination coordination = cluster.coordination("orders");
+        for (Optional<Owner> stated :
+                List.of(Optional.<Owner>empty(), Optional.of(Owner.ofUris(List.of(identity("operator")))))) {
+            PlanReader.Checked checked =
+                    cluster.checked(calling("direct", "plans.payroll.pay"), "" + stated.isPresent());
+            PlanRecord plan = checked.plan().orElseThrow();
+            new PlanWriter(new PlanStore(coordination)).add(plan, checked.tasks(), stated);
+            Rollout rollout = cluster.rollouts("orders").find(plan.id());
+            assertEquals(RolloutState.FAILED, endOf(rollout));
+            assertEquals(identity("orders"), rollout.owner());
+
+            Registers<String> registers = coordination.registers("rollout", String.class);
+            registers.delete("owner/" + plan.id(), Condition.always());
+            assertThrows(CoordinationException.class, () -> registers.deleteAll("own"));
+            assertThrows(
+                    CoordinationException.class,
+                    () -> registers.putFor("owner/" + plan.id(), "", Duration.ofSeconds(1), Condition.always()));
+            assertEquals(identity("orders"), rollout.owner());
+        }
+        assertEquals(List.of(), TeamSteps.ranIn("direct"));
+    }
+
+    @Test
+    void aRestoreKeepsTheOwnersAndIsRecorded(@TempDir Path folder) throws Exception {
+        Coordination operator = cluster.coordination("operator");
+        Rollout rollout = cluster.rollouts("orders").submit(waiting("restored"));
+        var _ = Backups.backUp(operator, folder.resolve("backup"));
+        var _ = Backups.restore(operator, folder.resolve("backup"), Set.of("rollout"), true);
+        assertEquals(identity("orders"), rollout.owner());
+        cluster.awaitRecord(identity("operator") + " asks to restore the space rollout: allowed");
+    }
+}
