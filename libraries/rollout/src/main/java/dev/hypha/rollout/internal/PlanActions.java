@@ -20,6 +20,8 @@ public final class PlanActions {
 
     private PlanActions() {}
 
+    /// A dry run, or the check before a submission.
+    ///
     /// @param isSent whether a peer has sent the request, as opposed to a function that runs here
     public static Action check(boolean isSent) {
         Need need = Need.toCall(CHECK);
