@@ -5,6 +5,7 @@ import static dev.hypha.cli.internal.plan.TeamCluster.identity;
 import static dev.hypha.cli.internal.plan.TeamCluster.plan;
 import static dev.hypha.cli.internal.plan.TeamCluster.waiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.coordination.Condition;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -93,6 +95,16 @@ class UnversionedPolicyTest {
             assertEquals(identity("orders"), rollout.owner());
         }
         assertEquals(List.of(), TeamSteps.ranIn("direct"));
+    }
+
+    @Test
+    void aPlanUnderAnotherKeyIsNoPlan() throws Exception {
+        PlanRecord plan = cluster.checked(waiting("misplaced"), "1").plan().orElseThrow();
+        var _ = cluster.coordination("orders")
+                .registers("rollout", Object.class)
+                .put("state/misplaced", Map.of("plan", plan));
+        assertFalse(cluster.rollouts("orders").list().stream()
+                .anyMatch(it -> it.id().equals(plan.id())));
     }
 
     @Test

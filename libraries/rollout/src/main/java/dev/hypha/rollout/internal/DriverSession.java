@@ -126,7 +126,9 @@ final class DriverSession {
         switch (change) {
             case Change.Reset<PlanStore.Stored> all -> reset(PlanStore.scheduleOf(all));
             case Change.Put<PlanStore.Stored> put -> {
-                put.value().plan().ifPresent(plan -> schedule.addPlan(new Versioned<>(plan, put.revision())));
+                put.value()
+                        .planAt(put.key())
+                        .ifPresent(plan -> schedule.addPlan(new Versioned<>(plan, put.revision())));
                 put.value().task().ifPresent(task -> put(new Versioned<>(task, put.revision())));
                 // A task that keeps running frees no slot and no lock, so it lets no other one start.
                 mayAdmit |= put.value().task().filter(TaskRecord::runs).isEmpty();

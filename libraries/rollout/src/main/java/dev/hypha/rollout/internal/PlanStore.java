@@ -61,7 +61,12 @@ public final class PlanStore {
     private final Registers<String> locks;
 
     /// A plan or a task. They share a type, so that one watch reports both in order.
-    record Stored(Optional<PlanRecord> plan, Optional<TaskRecord> task) {}
+    record Stored(Optional<PlanRecord> plan, Optional<TaskRecord> task) {
+        /// The plan, if it is stored under its own id. Its owner is named by the key, so another id would have none.
+        Optional<PlanRecord> planAt(String key) {
+            return plan.filter(it -> key.equals(PLANS + it.id()));
+        }
+    }
 
     /// The versions of a tenant's last completed tasks by plan, the latest last.
     record GoodVersions(Map<String, String> byPlan) {
@@ -109,14 +114,14 @@ public final class PlanStore {
         return plan(idOrName).value().id();
     }
 
-    private static void enter(Schedule schedule, Stored stored, long revision) {
-        stored.plan().ifPresent(plan -> schedule.addPlan(new Versioned<>(plan, revision)));
+    private static void enter(Schedule schedule, String key, Stored stored, long revision) {
+        stored.planAt(key).ifPresent(plan -> schedule.addPlan(new Versioned<>(plan, revision)));
         stored.task().ifPresent(task -> schedule.put(new Versioned<>(task, revision)));
     }
 
     static Schedule scheduleOf(Change.Reset<Stored> all) {
         Schedule schedule = new Schedule();
-        all.all().values().forEach(each -> enter(schedule, each.value(), each.revision()));
+        all.all().forEach((key, each) -> enter(schedule, key, each.value(), each.revision()));
         return schedule;
     }
 
