@@ -31,6 +31,7 @@ class ArchitectureTest {
             yaml.internal: *
             text.internal: graph stream alerts sql-duckdb cli
             security.internal: *
+            security.internal.rights: *
             jobs.internal: cli graph graph-console stream stream-console
             core.internal.bridge: *
             placement.internal: runtime-core

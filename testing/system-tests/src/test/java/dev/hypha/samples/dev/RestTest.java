@@ -446,6 +446,7 @@ class RestTest {
         curl.post(plan + "/rollback");
         curl.await("/plans", it -> it.at("/plans/0/state").asText().equals("rolled_back"));
         assertEquals(1, queried("from plans where tenants > 0").size());
+        assertTrue(curl.post(plan + "/take-over").hasNonNull("owner"));
         curl.post(plan + "/forget");
         curl.expect(404, "GET", plan);
     }
