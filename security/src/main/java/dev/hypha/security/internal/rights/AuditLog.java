@@ -1,5 +1,6 @@
 package dev.hypha.security.internal.rights;
 
+import dev.hypha.security.internal.RefusalLog;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.OnceLog;
@@ -9,8 +10,12 @@ import org.slf4j.Logger;
 
 /// Writes the record of requests: who has asked for what, and the answer.
 final class AuditLog {
-    private static final Logger LOG = NodeLog.named("dev.hypha.audit");
+    private static final Logger LOG = NodeLog.named(RefusalLog.LOGGER);
 
+    /// More than people cause, and fewer than a program that retries in a loop.
+    private static final int REFUSALS_PER_MINUTE = 200;
+
+    private final RefusalLog refusals = new RefusalLog(REFUSALS_PER_MINUTE, System::nanoTime, LOG::warn);
     private final OnceLog warnings = new OnceLog(Gate.class);
 
     void allowed(List<Identity> callers, Action action) {
@@ -26,14 +31,13 @@ final class AuditLog {
     }
 
     void refused(List<Identity> callers, Action action, Denial denial) {
-        LOG.warn("HYP-AUTH-001 {}: refused; {}", request(callers, action), NodeLog.oneLine(denial.message()));
+        refusals.refused(denial.access().caller(), request(callers, action) + ": refused; " + denial.message());
     }
 
     void wouldRefuse(List<Identity> callers, Action action, Denial denial) {
-        LOG.warn(
-                "HYP-AUTH-001 {}: would be refused without the audit mode; {}",
-                request(callers, action),
-                NodeLog.oneLine(denial.message()));
+        refusals.refused(
+                denial.access().caller(),
+                request(callers, action) + ": would be refused without the audit mode; " + denial.message());
     }
 
     /// Warns, once for each missing rule, of what only the lack of a version allows.

@@ -88,6 +88,18 @@ class GateTest {
     }
 
     @Test
+    void aFloodOfRefusalsHidesNoOtherCaller() {
+        Gate gate = gate(teams(2));
+        for (int i = 0; i < 300; i++) {
+            var _ = gate.admit(List.of(ORDERS), PAUSE);
+        }
+        var _ = gate.admit(List.of(STRANGER), PAUSE);
+
+        assertEquals(201, record.all().size());
+        assertTrue(record.all().getLast().startsWith("HYP-AUTH-001 " + STRANGER));
+    }
+
+    @Test
     void namingTheOwnerInOnesChainGainsNothing() {
         assertFalse(gate(teams(2)).allows(List.of(PAYROLL, ORDERS), PAUSE));
     }
