@@ -149,6 +149,10 @@ public final class DurableStore implements AutoCloseable {
         return new Retries(database);
     }
 
+    public Exports exports() {
+        return new Exports(database);
+    }
+
     public Timelines timelines() {
         return new Timelines(database);
     }
