@@ -46,6 +46,7 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
     private final NodeInfo self;
     private final StoreAgreement agreement;
     private final Relay relay;
+    private final Responder responder;
     private final Watches watches;
     private final RecentCounts counts = new RecentCounts();
     private final Durable durable = new NodeDurable(this);
@@ -81,7 +82,8 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         this.settings = node.settings();
         this.agreement = new StoreAgreement(node, self);
         this.store = ConfiguredStore.named(settings, self.runsCalls()).map(this::storeIn);
-        this.relay = new Relay(node, this::deskForOthers);
+        this.relay = new Relay(node);
+        this.responder = new Responder(node, this::deskForOthers);
         this.watches = new Watches(seqs -> ask(new Request.Unfinished(seqs), Request.Numbers.class, List.of())
                 .seqs());
     }
@@ -396,7 +398,7 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         switch (message[0]) {
             case Messages.WAKE_FOR_QUEUE -> wakeOwn(message);
             case Messages.STORE -> agreement.received(from, number, Messages.text(message));
-            case Messages.QUESTION -> relay.asked(from, number, message);
+            case Messages.QUESTION, Messages.QUESTION_AGAIN -> responder.asked(from, number, message);
             case Messages.ANSWER -> relay.answered(from.hello().node(), number, message);
             default -> {} // of a later release
         }

@@ -27,6 +27,9 @@ final class Messages {
     /// A number (8 bytes), and the JSON of a [Relay.Question].
     static final byte QUESTION = '?';
 
+    /// A question that was sent before, with the same number. Releases that would carry it out twice ignore it.
+    static final byte QUESTION_AGAIN = 'A';
+
     /// The number of the question, and the JSON of its answer.
     static final byte ANSWER = '!';
 

@@ -8,6 +8,7 @@ import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.internal.Durations;
+import dev.hypha.transport.Hello;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,19 +17,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the requests of a node without the store to a worker, and answers those of others. Thread safe.
+/// Takes the requests of a node without the store to a worker, whose [Responder] answers them. Thread safe.
 ///
 /// These are messages and not distributed functions, so that a client needs only the right to the function that it
 /// submits, and a request waits for no slot.
@@ -39,99 +37,99 @@ final class Relay {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
-    private static final int ANSWERING_MAX = 1_024;
-    private static final int ASKERS_MAX = 16;
-    private static final int ROUNDS_MAX = 3;
-    private static final String UNREADABLE = "the worker cannot read a request about durable calls";
+    private static final Duration FIRST_REPEAT = Duration.ofSeconds(1);
 
     /// Stands for the answer of a node that does not have this library.
     private static final byte[] NO_SERVICE = new byte[0];
 
     private final NodeBridge node;
-    private final Function<List<Identity>, Desk> desks;
     private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
-    private final Semaphore answering = new Semaphore(ANSWERING_MAX);
     private volatile @Nullable NodeId preferred;
     private volatile boolean closed;
 
     /// @param askers those on whose behalf the sender asks. They can only reduce its rights
     record Question(List<String> askers, Request<?> request) {}
 
-    private record Pending(NodeId worker, CompletableFuture<Optional<byte[]>> answer) {}
-
-    /// @param desks opens this node's desk for the given askers
-    Relay(NodeBridge node, Function<List<Identity>, Desk> desks) {
-        this.node = node;
-        this.desks = desks;
+    /// @param news gets a permit for the answer, and for each change of the connections to the worker
+    private record Pending(NodeId worker, AtomicReference<byte @Nullable []> answer, Semaphore news) {
+        void complete(byte[] message) {
+            answer.compareAndSet(null, message);
+            news.release();
+        }
     }
 
-    // ---- asking
+    Relay(NodeBridge node) {
+        this.node = node;
+    }
 
     /// Asks one worker after the other, beginning with the one that has answered last.
     <T> T ask(Request<T> request, Class<T> type, List<Identity> askers) {
         String question =
                 Json.write(new Question(askers.stream().map(Identity::uri).toList(), request));
         try {
-            return Json.read(askAll(question, request.repeatable()), type);
+            return Json.read(askAll(request, question), type);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Errors.unavailable("the thread was interrupted while it waited for a worker");
         }
     }
 
-    private String askAll(String question, boolean repeatable) throws InterruptedException {
+    private String askAll(Request<?> request, String question) throws InterruptedException {
         DurableException trouble = Errors.noStore("neither this node nor a worker that it is connected to has");
-        boolean lost = true;
-        for (int round = 0; lost && round < ROUNDS_MAX; round++) {
-            lost = false;
-            for (NodeId worker : workers()) {
-                Optional<Answer> answer = askOne(worker, question);
+        long until = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
+        boolean lost = false; // then the only worker with a store may be about to return
+        do {
+            if (lost) {
+                Thread.sleep(PAUSE);
+            }
+            for (Hello worker : workers(lost || !node.runtime().self().runsCalls())) {
+                Optional<Answer> answer = askOne(worker, request, question);
                 if (answer.isEmpty()) {
                     lost = true;
-                    trouble = Errors.unavailable("node " + worker + " has not answered a request about durable calls");
-                    if (!repeatable) {
-                        throw trouble;
-                    }
+                    trouble = unanswered(worker);
                     continue;
                 }
                 Optional<Answer.Refusal> refusal = answer.get().refusal();
                 if (refusal.isEmpty()) {
-                    preferred = worker;
+                    preferred = worker.node();
                     return answer.get().json();
                 }
-                if (refusal.get().message().startsWith(UNREADABLE)) { // another worker may have a later release
+                if (refusal.get()
+                        .message()
+                        .startsWith(Responder.UNREADABLE)) { // another worker may have a later release
                     trouble = refusal.get().exception();
                     continue;
                 }
                 switch (refusal.get().code()) {
                     case Errors.NO_STORE -> {}
-                    case Errors.CLOSED -> trouble = Errors.unavailable("node " + worker + " is leaving");
+                    case Errors.CLOSED -> trouble = Errors.unavailable("node " + worker.node() + " is leaving");
                     case Errors.OTHER_STORE -> trouble = refusal.get().exception();
                     default -> {
-                        preferred = refusal.get().kind() == DurableException.Kind.UNAVAILABLE ? null : worker;
+                        preferred = refusal.get().kind() == DurableException.Kind.UNAVAILABLE ? null : worker.node();
                         throw refusal.get().exception();
                     }
                 }
             }
-        }
+        } while (lost && System.nanoTime() - until < 0);
         throw trouble;
     }
 
-    private List<NodeId> workers() throws InterruptedException {
+    /// @param awaitsOne whether it is an error that none is connected
+    private List<Hello> workers(boolean awaitsOne) throws InterruptedException {
         long until = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
         while (true) {
             if (closed) {
                 throw Errors.closed();
             }
-            List<NodeId> workers = node.peers().values().stream()
-                    .filter(each -> each.hello().runsCalls())
-                    .map(each -> each.hello().node())
+            List<Hello> workers = node.peers().values().stream()
+                    .map(PeerInfo::hello)
+                    .filter(Hello::runsCalls)
                     .collect(Collectors.toCollection(ArrayList::new));
-            if (!workers.isEmpty() || node.runtime().self().runsCalls()) {
+            if (!workers.isEmpty() || !awaitsOne) {
                 Collections.shuffle(workers);
                 @Nullable NodeId first = preferred;
-                workers.sort(Comparator.comparing(each -> !each.equals(first)));
+                workers.sort(Comparator.comparing(each -> !each.node().equals(first)));
                 return workers;
             }
             if (System.nanoTime() - until > 0) {
@@ -141,90 +139,93 @@ final class Relay {
         }
     }
 
-    /// Returns empty if the connection has closed.
-    private Optional<Answer> askOne(NodeId worker, String question) throws InterruptedException {
+    /// Asks one process until it answers, also over new connections.
+    ///
+    /// @return empty if it is gone
+    /// @throws DurableException if it may have carried out a request that no other worker may repeat
+    private Optional<Answer> askOne(Hello worker, Request<?> request, String question) throws InterruptedException {
         long number = numbers.incrementAndGet();
-        CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
-        pending.put(number, new Pending(worker, answer));
+        Pending waiting = new Pending(worker.node(), new AtomicReference<>(), new Semaphore(0));
+        pending.put(number, waiting);
         try {
-            if (!node.send(DurableLibrary.SECTION, worker, Messages.of(Messages.QUESTION, number, question))) {
+            if (!send(worker, Messages.QUESTION, number, question)) {
                 return Optional.empty();
             }
-            return answer.get(ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .map(message -> message.length == 0
-                            ? Answer.refusing(Errors.noStore("the node lacks"))
-                            : Json.read(Messages.text(message), Answer.class));
-        } catch (ExecutionException | TimeoutException e) {
+            long until = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
+            for (long pause = FIRST_REPEAT.toNanos(); System.nanoTime() - until < 0; ) {
+                boolean hasNews =
+                        waiting.news().tryAcquire(Math.min(pause, until - System.nanoTime()), TimeUnit.NANOSECONDS);
+                waiting.news().drainPermits();
+                boolean isThere = waiting.answer().get() != null || awaitConnection(worker, request.isOrder());
+                byte @Nullable [] message = waiting.answer().get();
+                if (message != null) {
+                    return Optional.of(
+                            message.length == 0
+                                    ? Answer.refusing(Errors.noStore("the node lacks"))
+                                    : Json.read(Messages.text(message), Answer.class));
+                } else if (!isThere && request.repeatable()) {
+                    return Optional.empty();
+                } else if (!isThere) {
+                    throw unanswered(worker);
+                }
+                // Also without news: the worker may have answered over a connection that only this side knows closed.
+                byte type = hasNews && request.repeatable() ? Messages.QUESTION : Messages.QUESTION_AGAIN;
+                boolean unusedSent = send(worker, type, number, question);
+                pause = hasNews ? FIRST_REPEAT.toNanos() : pause * 2;
+            }
             preferred = null;
-            throw Errors.unavailable("node " + worker + " has not answered within " + Durations.text(ANSWER_TIMEOUT));
+            throw Errors.unavailable(
+                    "node " + worker.node() + " has not answered within " + Durations.text(ANSWER_TIMEOUT));
         } finally {
             pending.remove(number);
         }
     }
 
+    private static DurableException unanswered(Hello worker) {
+        return Errors.unavailable("node " + worker.node() + " has not answered a request about durable calls");
+    }
+
+    private boolean send(Hello worker, byte type, long number, String question) {
+        return node.send(DurableLibrary.SECTION, worker.node(), Messages.of(type, number, question));
+    }
+
+    /// Returns whether a process is connected. Only that one knows whether it has carried out an order, so an order
+    /// waits for it to return.
+    private boolean awaitConnection(Hello worker, boolean isOrder) throws InterruptedException {
+        long until = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
+        while (!closed) {
+            @Nullable PeerInfo peer = node.peers().get(worker.node());
+            if (peer != null) {
+                return peer.hello().incarnation() == worker.incarnation();
+            } else if (!isOrder || System.nanoTime() - until > 0) {
+                break;
+            }
+            Thread.sleep(PAUSE);
+        }
+        return false;
+    }
+
     void answered(NodeId from, long number, byte[] message) {
         @Nullable Pending waiting = pending.get(number);
         if (waiting != null && waiting.worker().equals(from)) {
-            waiting.answer().complete(Optional.of(message));
+            waiting.complete(message);
         }
     }
 
     void hasNoService(NodeId worker) {
-        completeAll(worker, Optional.of(NO_SERVICE));
+        pendingAt(worker).forEach(each -> each.complete(NO_SERVICE));
     }
 
     void connectionsChanged(NodeId worker) {
-        completeAll(worker, Optional.empty());
+        pendingAt(worker).forEach(each -> each.news().release());
     }
 
-    private void completeAll(NodeId worker, Optional<byte[]> answer) {
-        pending.values().stream()
-                .filter(each -> each.worker().equals(worker))
-                .forEach(each -> each.answer().complete(answer));
+    private Stream<Pending> pendingAt(NodeId worker) {
+        return pending.values().stream().filter(each -> each.worker().equals(worker));
     }
 
     void close() {
         closed = true;
-        pending.values().forEach(each -> each.answer().complete(Optional.empty()));
-    }
-
-    // ---- answering
-
-    /// Called on an event loop.
-    void asked(PeerInfo from, long number, byte[] message) {
-        boolean hasRoom = answering.tryAcquire();
-        byte[] kept = hasRoom ? message : NO_SERVICE;
-        Thread.startVirtualThread(() -> {
-            try {
-                Answer answer = hasRoom
-                        ? answer(from.identity(), Messages.text(kept))
-                        : Answer.refusing(
-                                Errors.unavailable("the worker has more than " + ANSWERING_MAX + " open requests"));
-                boolean unusedSent = node.send(
-                        DurableLibrary.SECTION,
-                        from.hello().node(),
-                        Messages.of(Messages.ANSWER, number, Json.write(answer)));
-            } finally {
-                answering.release(hasRoom ? 1 : 0);
-            }
-        });
-    }
-
-    private Answer answer(Identity peer, String text) {
-        try {
-            Question question = Json.read(text, Question.class);
-            if (question.askers().size() > ASKERS_MAX) {
-                throw new IllegalArgumentException("it names more than " + ASKERS_MAX + " callers");
-            }
-            List<Identity> askers = Stream.concat(question.askers().stream().map(Identity::new), Stream.of(peer))
-                    .distinct()
-                    .toList();
-            return Answer.of(question.request().at(desks.apply(askers)));
-        } catch (DurableException e) {
-            return Answer.refusing(e);
-        } catch (RuntimeException e) {
-            return Answer.refusing(Errors.badValue(
-                    UNREADABLE + " (" + e + "); give it the same release of Hypha as this client, or a later one"));
-        }
+        pending.values().forEach(each -> each.news().release());
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -67,11 +68,21 @@ sealed interface Request<T> {
     /// Carries the request out.
     T at(Desk desk);
 
-    /// Whether it may be sent again when its answer was lost.
+    /// Whether another worker may get it when its answer was lost.
     default boolean repeatable() {
         return switch (this) {
             case Retry _, ForceRetry _, Delete _, TriggerSchedule _, RemoveSchedule _ -> false;
             default -> true;
+        };
+    }
+
+    /// Whether it would get another answer or undo a later change, if it were carried out twice. Submissions, signals
+    /// and messages are known by their ids.
+    @JsonIgnore
+    default boolean isOrder() {
+        return switch (this) {
+            case Submit _, Signal _, Send _, SendOrStart _, Ask _ -> false;
+            default -> effect() != Effect.READS;
         };
     }
 
