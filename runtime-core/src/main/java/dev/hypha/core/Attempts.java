@@ -52,7 +52,10 @@ final class Attempts {
             call.fail(lack == null ? node.functions().unknown(id) : lack);
             return false;
         }
-        @Nullable Failure denied = node.guard().refusal(call.callers(), function);
+        @Nullable
+        Failure denied = call instanceof HostedCall<?> hosted
+                ? node.guard().refusal(call.callers(), function, hosted.run())
+                : node.guard().refusal(call.callers(), function);
         if (denied != null) {
             node.events().callRefused(call.call().function().name(), denied);
             call.fail(denied);

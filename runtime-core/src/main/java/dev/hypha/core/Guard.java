@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Verdicts;
@@ -17,6 +18,7 @@ import dev.hypha.security.internal.rights.Need;
 import dev.hypha.spi.RuntimeEvent;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +83,29 @@ final class Guard {
             verdicts.put(function.number(), verdict);
         }
         return reported(verdict, function);
+    }
+
+    /// The same for a stored call, which a policy may allow only as a step.
+    @Nullable
+    Failure refusal(Callers callers, BoundFunctions.Entry function, StoredRun run) {
+        Optional<String> workflow = callers.isNone() ? Optional.empty() : run.workflow();
+        if (workflow.isEmpty() || function.permission() != Permission.CALL) {
+            return refusal(callers, function);
+        }
+        String name = function.descriptor().name();
+        Action start =
+                Action.read("start", "a step of " + workflow.get()).needs(Need.toCallAsStep(name, workflow.get()));
+        return gate.admit(callers.identities(), start)
+                .map(message -> new Failure.Denied(node, message))
+                .orElse(null);
+    }
+
+    /// On whose behalf a stored call runs here.
+    List<Identity> callersOf(StoredRun run, String function) {
+        return run.submitter()
+                .map(List::of)
+                .filter(worker -> !worker.equals(gate.ownerOf(List.of()).chain()) && gate.binds(worker, function))
+                .orElseGet(run::callers);
     }
 
     /// Reports a refusal to the listeners.

@@ -21,7 +21,7 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         super(call, dispatcher, sequence, null, false);
 
         this.run = run;
-        List<Identity> callers = run.callers();
+        List<Identity> callers = node().guard().callersOf(run, call.function().name());
         if (!callers.isEmpty()) {
             extras().actFor(Callers.of(callers, callers.getLast()));
         }

@@ -106,6 +106,37 @@ public interface DurableOperator {
     record Schedule(
             String name, String expression, String zone, String function, Instant next, Optional<String> lastId) {}
 
+    /// A [Schedule] with its pause and its owner.
+    ///
+    /// @param name its name
+    /// @param expression its cron expression
+    /// @param zone the id of its time zone
+    /// @param function the name of the function that it runs
+    /// @param next its next occurrence
+    /// @param lastId the id of its last run, as long as that is stored
+    /// @param pausedSince empty unless it is paused
+    /// @param owner as in [#owners]
+    record ScheduleStatus(
+            String name,
+            String expression,
+            String zone,
+            String function,
+            Instant next,
+            Optional<String> lastId,
+            Optional<Instant> pausedSince,
+            Optional<String> owner) {
+        /// Adds to a schedule.
+        ///
+        /// @param it the schedule
+        /// @param pausedSince empty unless it is paused
+        /// @param owner empty if it is unknown
+        /// @return the status
+        public static ScheduleStatus of(Schedule it, Optional<Instant> pausedSince, Optional<String> owner) {
+            return new ScheduleStatus(
+                    it.name, it.expression, it.zone, it.function, it.next, it.lastId, pausedSince, owner);
+        }
+    }
+
     /// The runs of a [#backfillSchedule], the oldest first.
     ///
     /// @param submitted the ids of those that it has stored
@@ -124,6 +155,23 @@ public interface DurableOperator {
     /// @return one page
     Page list(CallQuery query);
 
+    /// Names the owners of calls: the identities that have submitted them, or taken them over.
+    ///
+    /// @param ids those of calls or steps
+    /// @return URIs by id. It lacks the calls that are unknown or hidden from the caller, and those that a
+    ///     worker's own program has submitted without a certificate or with a release that stored no owner
+    default Map<String, String> owners(List<String> ids) {
+        return Map.of();
+    }
+
+    /// Makes the caller the owner of a call, and of its steps and compensations. From their next starts they run with
+    /// the caller's rights. It retries nothing.
+    ///
+    /// @param id the call
+    default void takeOver(String id) {
+        throw new UnsupportedOperationException("takeOver");
+    }
+
     /// Describes a call or a step.
     ///
     /// @param id its id
@@ -136,6 +184,14 @@ public interface DurableOperator {
     /// @return them
     default Timeline timeline(String id) {
         throw new UnsupportedOperationException("timeline");
+    }
+
+    /// Names who has sent each signal of a [#timeline].
+    ///
+    /// @param id the call
+    /// @return URIs by the names of the signals, without senders that had no identity
+    default Map<String, String> signalSenders(String id) {
+        return Map.of();
     }
 
     /// Copies a call with its history and all its steps, as they are at one moment. The copy contains arguments,
@@ -260,10 +316,28 @@ public interface DurableOperator {
     /// @return names of functions, and perhaps [#ALL_FUNCTIONS], in order
     List<String> paused();
 
-    /// Lists the schedules.
+    /// Lists the schedules that the caller may see.
     ///
     /// @return in the order of their names
     List<Schedule> schedules();
+
+    /// Lists the same schedules with their pauses and owners.
+    ///
+    /// @return in the order of their names
+    default List<ScheduleStatus> scheduleStatuses() {
+        Map<String, Instant> paused = pausedSchedules();
+        return schedules().stream()
+                .map(it -> ScheduleStatus.of(it, Optional.ofNullable(paused.get(it.name())), Optional.empty()))
+                .toList();
+    }
+
+    /// Makes the caller the owner of a schedule, and of its runs that have not started. A program that defines the
+    /// schedule again becomes its owner, if it may replace it.
+    ///
+    /// @param name the schedule
+    default void takeOverSchedule(String name) {
+        throw new UnsupportedOperationException("takeOverSchedule");
+    }
 
     /// Lists the schedules that [#pauseSchedule] has paused.
     ///

@@ -170,7 +170,7 @@ abstract class DurableStoreContract {
         assertFalse(report(new Report.Failed(claimed.getFirst().run(), BROKEN, OptionalLong.empty())));
         assertEquals(
                 Optional.of(BYTES),
-                store.queries().ending(first, "a").orElseThrow().result());
+                store.queries().ending(first, "a").orElseThrow().ending().result());
         assertEquals(first, submit("a"));
 
         store.advanceClock(ofDays(1));
@@ -310,7 +310,7 @@ abstract class DurableStoreContract {
             connection.setAutoCommit(true);
             DurableStore.joining(connection, store.id()).submissions().submit(call("auto", Start.NOW));
             Inbox joined = DurableStore.joining(connection, store.id()).inbox();
-            assertTrue(joined.signal(joined.receiver("auto"), "go", "1"));
+            assertTrue(joined.signal(joined.receiver("auto"), "go", "1", Optional.empty()));
         }
         assertEquals(List.of("known", "t0", "t2", "auto"), ids(claim(9)));
         assertEquals(1, store.claims().look(lease).notices().size());
@@ -381,11 +381,11 @@ abstract class DurableStoreContract {
         Waits.Wait open = waits.check(answered, day, List.of()).orElseThrow();
         assertEquals(open, waits.check(answered, 2 * day, List.of()).orElseThrow());
         assertFalse(waits.check(silent, day, List.of()).orElseThrow().over());
-        assertTrue(store.inbox().signal(store.inbox().receiver("a"), "answered", "1"));
-        assertFalse(store.inbox().signal(store.inbox().receiver("a"), "answered", "2"));
+        assertTrue(store.inbox().signal(store.inbox().receiver("a"), "answered", "1", Optional.empty()));
+        assertFalse(store.inbox().signal(store.inbox().receiver("a"), "answered", "2", Optional.empty()));
 
         store.advanceClock(ofDays(1));
-        assertFalse(store.inbox().signal(store.inbox().receiver("a"), "silent", "1"));
+        assertFalse(store.inbox().signal(store.inbox().receiver("a"), "silent", "1", Optional.empty()));
         assertTrue(waits.check(silent, day, List.of()).orElseThrow().over());
         assertEquals(
                 Optional.of("1"),

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -124,9 +125,9 @@ class InboxCostTest {
     private void turn() {
         String key = "key " + ++turns;
         Inbox.Receiver account = store.inbox().receiver("account");
-        assertTrue(store.successors().sendOrStart(CALL, new Inbox.Sent("book", key, "1")));
+        assertTrue(store.successors().sendOrStart(CALL, new Inbox.Sent("book", key, "1"), (_, _) -> {}));
         assertTrue(store.replies().ask(account, new Inbox.Sent("book", key + " asked", "1")));
-        assertTrue(store.inbox().signal(account, key, "1"));
+        assertTrue(store.inbox().signal(account, key, "1", Optional.empty()));
         assertEquals(Set.of(), store.claims().look(lease).notices());
         Wake wake = Wake.of(Millis.MAX, List.of("next"), List.of("other", "book"), List.of());
         report(new Report.Parked(claim(), wake.write("awaits"), OptionalLong.empty()));

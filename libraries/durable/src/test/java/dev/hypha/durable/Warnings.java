@@ -7,15 +7,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 
 /// What is logged until this is closed.
-final class Warnings implements AutoCloseable {
+public final class Warnings implements AutoCloseable {
     private final PrintStream before = System.err;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
 
-    Warnings() {
+    public Warnings() {
         System.setErr(new PrintStream(log, true, UTF_8));
     }
 
-    String text() {
+    public String text() {
         return log.toString(UTF_8);
     }
 

@@ -78,7 +78,7 @@ record CallWait(Requester requester, long seq, String id) {
                     if (row.isEmpty() || (!row.get().cancelled() && row.get().state() != CallState.CANCELLED)) {
                         return Optional.empty();
                     } else if (row.get().state().hasEnded()) {
-                        return own.ending(seq, id);
+                        return own.ending(seq, id).map(Queries.OwnedEnding::ending);
                     } else if (isEndless
                             && requester
                                     .service()

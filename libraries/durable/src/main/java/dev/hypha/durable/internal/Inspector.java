@@ -3,7 +3,6 @@ package dev.hypha.durable.internal;
 import dev.hypha.Failure;
 import dev.hypha.NodeInfo;
 import dev.hypha.Placement;
-import dev.hypha.durable.CallQuery;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.DurableException;
@@ -11,16 +10,14 @@ import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.Limit;
 import dev.hypha.durable.internal.data.CheckedBytes;
 import dev.hypha.durable.internal.data.EncodedCall;
-import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.Origin;
+import dev.hypha.durable.internal.data.Ownership;
 import dev.hypha.durable.internal.data.StoredFailure;
 import dev.hypha.durable.internal.store.CallRow;
 import dev.hypha.durable.internal.store.Claims;
 import dev.hypha.durable.internal.store.Queries;
 import dev.hypha.placement.Placer;
-import dev.hypha.security.Access;
-import dev.hypha.security.Permission;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.TraceContext;
 import java.time.Instant;
@@ -51,6 +48,7 @@ final class Inspector {
     private @Nullable Set<String> pausedSchedules;
     private @Nullable Map<String, Limit> limits;
     private final Map<String, Optional<CallRow>> holders = new HashMap<>();
+    private final Map<Ownership, Boolean> sights = new HashMap<>();
 
     Inspector(Desk desk) {
         this.desk = desk;
@@ -58,18 +56,22 @@ final class Inspector {
     }
 
     CallStatus status(CallRow row) {
-        desk.rights().requireSight(row.kind().function());
+        desk.rights().require(Actions.seeCall(Desk.subject(row)));
         return statusOf(row);
     }
 
     private CallRow visible(String id) {
         CallRow row = desk.row(id);
-        desk.rights().requireSight(row.kind().function());
+        desk.rights().require(Actions.seeCall(Desk.subject(row)));
         return row;
     }
 
-    private boolean maySee(CallRow row) {
-        return desk.rights().maySee(row.kind().function());
+    boolean maySee(CallRow row) {
+        return maySee(row.ownership());
+    }
+
+    boolean maySee(Ownership call) {
+        return sights.computeIfAbsent(call, _ -> desk.rights().allow(Actions.seeCall(Actions.Subject.call("", call))));
     }
 
     DurableOperator.Details describe(String id) {
@@ -97,6 +99,10 @@ final class Inspector {
 
     DurableOperator.Timeline timeline(String id) {
         return new TimelineView(desk.store(), visible(id), this::maySee).read();
+    }
+
+    Map<String, String> signalSenders(String id) {
+        return desk.store().signalSenders().of(visible(id).seq());
     }
 
     Map<String, String> published(String id, Optional<String> name) {
@@ -141,36 +147,8 @@ final class Inspector {
                 failure instanceof Failure.Threw threw ? threw.thrown().stackTrace() : "");
     }
 
-    DurableOperator.Page list(CallQuery query) {
-        desk.rights().requireSight(query.function().orElse(Access.SOME_FUNCTION));
-        if (!Names.isStorable(query.idPrefix() + query.function().orElse(""))) {
-            return new DurableOperator.Page(List.of(), Optional.empty());
-        }
-        List<CallRow> rows = queries.list(query, before(query), query.size() + 1);
-        List<CallRow> page = rows.subList(0, Math.min(rows.size(), query.size()));
-        return new DurableOperator.Page(
-                page.stream()
-                        .filter(row ->
-                                query.states().isEmpty() || query.states().contains(row.state()))
-                        .filter(this::maySee)
-                        .map(this::statusOf)
-                        .toList(),
-                rows.size() > page.size()
-                        ? Optional.of(Long.toString(page.getLast().seq()))
-                        : Optional.empty());
-    }
-
-    private static long before(CallQuery query) {
-        try {
-            return query.cursor().map(Long::parseLong).orElse(Long.MAX_VALUE);
-        } catch (NumberFormatException e) {
-            throw Errors.badValue(
-                    "'" + query.cursor().orElseThrow() + "' is no cursor; pass that of the previous page");
-        }
-    }
-
     DurableOperator.Counts counts() {
-        desk.rights().require(Permission.READ_STATE);
+        desk.rights().require(Actions.count());
         Claims.Look look = desk.store().claims().look(0);
         return new DurableOperator.Counts(
                 desk.service().counts().get(queries),
@@ -187,12 +165,7 @@ final class Inspector {
         return Stream.concat(all.stream().distinct(), replicas).sorted().toList();
     }
 
-    Request.Rules rules() {
-        desk.rights().require(Permission.READ_STATE);
-        return new Request.Rules(paused(), desk.store().schedules().all(), limits());
-    }
-
-    private CallStatus statusOf(CallRow row) {
+    CallStatus statusOf(CallRow row) {
         return statusOf(row, reason(row));
     }
 

@@ -1,7 +1,6 @@
 package dev.hypha.durable.internal;
 
 import dev.hypha.Call;
-import dev.hypha.TaskContext;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
@@ -17,6 +16,7 @@ import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.KeptOptions;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
+import dev.hypha.durable.internal.data.OptionNote;
 import dev.hypha.durable.internal.data.Signals;
 import dev.hypha.durable.internal.store.Submissions;
 import dev.hypha.durable.internal.worker.Parent;
@@ -166,7 +166,7 @@ final class NodeDurable implements Durable {
     private NewCall below(Run parent, String id, Call<?> call, Start start, List<String> lanes) {
         return submitter
                 .newCall(id, pinnedLike(parent, call), start, lanes)
-                .onBehalfOf(TaskContext.current().callerIdentities());
+                .ownedBy(parent.claim().ownership().owner());
     }
 
     @Override
@@ -198,7 +198,8 @@ final class NodeDurable implements Durable {
     public <R> R continueAsNew(Call<R> next) throws InterruptedException {
         Run run = run("continueAsNew");
         EncodedCall current = run.claim().call();
-        EncodedCall encoded = KeptOptions.encode(pinnedLike(run, next), current, service.host());
+        EncodedCall encoded =
+                OptionNote.passOn(current, KeptOptions.encode(pinnedLike(run, next), current, service.host()));
         // Rights go by the name, and those who wait have the type of the result.
         if (!encoded.hasNameOf(current)
                 || !NodeSubmitter.resultOf(next.function())

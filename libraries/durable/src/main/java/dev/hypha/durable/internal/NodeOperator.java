@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// The [DurableOperator] of a node.
@@ -136,16 +138,58 @@ record NodeOperator(DurableService service, List<Identity> users) implements Dur
 
     @Override
     public Map<String, Instant> pausedSchedules() {
+        return askIfReadable(new Request.ListPausedSchedules(), Request.PausedSchedules.class)
+                .map(Request.PausedSchedules::since)
+                .orElse(Map.of());
+    }
+
+    @Override
+    public List<ScheduleStatus> scheduleStatuses() {
+        return askIfReadable(new Request.ListSchedules(), Request.ScheduleStatuses.class)
+                .map(Request.ScheduleStatuses::schedules)
+                .orElseGet(DurableOperator.super::scheduleStatuses);
+    }
+
+    @Override
+    public Map<String, String> owners(List<String> ids) {
+        Map<String, String> owners = new TreeMap<>();
+        ids.stream()
+                .gather(Gatherers.windowFixed(Request.ReadOwners.IDS_MAX))
+                .forEachOrdered(some -> owners.putAll(identities(new Request.ReadOwners(some))));
+        return owners;
+    }
+
+    @Override
+    public Map<String, String> signalSenders(String id) {
+        return identities(new Request.ReadSenders(id));
+    }
+
+    private Map<String, String> identities(Request<Request.Identities> request) {
+        return askIfReadable(request, Request.Identities.class)
+                .map(Request.Identities::uris)
+                .orElse(Map.of());
+    }
+
+    /// Returns empty if all workers are of a release that cannot tell, with which lists must go on working.
+    private <T> Optional<T> askIfReadable(Request<T> request, Class<T> type) {
         try {
-            return requester()
-                    .ask(new Request.ListPausedSchedules(), Request.PausedSchedules.class)
-                    .since();
+            return Optional.of(requester().ask(request, type));
         } catch (DurableException e) {
             if (e.kind() != DurableException.Kind.INVALID) {
                 throw e;
             }
-            return Map.of(); // all workers are of a release that cannot tell, and lists of schedules must go on working
+            return Optional.empty();
         }
+    }
+
+    @Override
+    public void takeOver(String id) {
+        var _ = requester().ask(new Request.TakeOver(id), Boolean.class);
+    }
+
+    @Override
+    public void takeOverSchedule(String name) {
+        var _ = requester().ask(new Request.TakeOverSchedule(name), Boolean.class);
     }
 
     @Override

@@ -62,7 +62,12 @@ import java.util.TreeSet;
     @JsonSubTypes.Type(value = Request.TriggerSchedule.class, name = "trigger-schedule"),
     @JsonSubTypes.Type(value = Request.BackfillSchedule.class, name = "backfill-schedule"),
     @JsonSubTypes.Type(value = Request.RemoveSchedule.class, name = "remove-schedule"),
-    @JsonSubTypes.Type(value = Request.ReadExport.class, name = "export")
+    @JsonSubTypes.Type(value = Request.ReadExport.class, name = "export"),
+    @JsonSubTypes.Type(value = Request.ReadOwners.class, name = "owners"),
+    @JsonSubTypes.Type(value = Request.ReadSenders.class, name = "signal-senders"),
+    @JsonSubTypes.Type(value = Request.ListSchedules.class, name = "schedule-statuses"),
+    @JsonSubTypes.Type(value = Request.TakeOver.class, name = "take-over"),
+    @JsonSubTypes.Type(value = Request.TakeOverSchedule.class, name = "take-over-schedule")
 })
 sealed interface Request<T> {
     /// Carries the request out.
@@ -101,6 +106,7 @@ sealed interface Request<T> {
                 Effect.JOINS;
             case Ask _, Retry _, ForceRetry _, Pause _, DefineLimit _, DefineSchedule _, Unschedule _ -> Effect.COMMITS;
             case PauseSchedule _, TriggerSchedule _, BackfillSchedule _, RemoveSchedule _ -> Effect.COMMITS;
+            case TakeOver _, TakeOverSchedule _ -> Effect.COMMITS;
             case Find _,
                     ReadEnding _,
                     Unfinished _,
@@ -114,6 +120,9 @@ sealed interface Request<T> {
                     Count _,
                     ListRules _,
                     ListPausedSchedules _,
+                    ListSchedules _,
+                    ReadOwners _,
+                    ReadSenders _,
                     StoreId _ -> Effect.READS;
         };
     }
@@ -187,7 +196,7 @@ sealed interface Request<T> {
     record ListCalls(CallQuery query) implements Request<DurableOperator.Page> {
         @Override
         public DurableOperator.Page at(Desk desk) {
-            return new Inspector(desk).list(query);
+            return new Listing(desk).page(query);
         }
     }
 
@@ -203,7 +212,7 @@ sealed interface Request<T> {
     record ListRules() implements Request<Rules> {
         @Override
         public Rules at(Desk desk) {
-            return new Inspector(desk).rules();
+            return new ScheduleDesk(desk).rules();
         }
     }
 
@@ -266,7 +275,7 @@ sealed interface Request<T> {
     record DefineSchedule(String name, Cron cron, EncodedCall call) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            desk.schedule(name, cron, call);
+            new ScheduleDesk(desk).define(name, cron, call);
             return true;
         }
     }
@@ -274,7 +283,7 @@ sealed interface Request<T> {
     record Unschedule(String name) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            return desk.unschedule(name);
+            return new ScheduleDesk(desk).unschedule(name);
         }
     }
 
@@ -385,6 +394,49 @@ sealed interface Request<T> {
         @Override
         public Boolean at(Desk desk) {
             new ScheduleDesk(desk).remove(name);
+            return true;
+        }
+    }
+
+    record Identities(Map<String, String> uris) {}
+
+    record ReadOwners(List<String> ids) implements Request<Identities> {
+        static final int IDS_MAX = 1_000;
+
+        @Override
+        public Identities at(Desk desk) {
+            return new Identities(new Listing(desk).owners(ids));
+        }
+    }
+
+    record ReadSenders(String id) implements Request<Identities> {
+        @Override
+        public Identities at(Desk desk) {
+            return new Identities(new Inspector(desk).signalSenders(id));
+        }
+    }
+
+    record ScheduleStatuses(List<DurableOperator.ScheduleStatus> schedules) {}
+
+    record ListSchedules() implements Request<ScheduleStatuses> {
+        @Override
+        public ScheduleStatuses at(Desk desk) {
+            return new ScheduleStatuses(new ScheduleDesk(desk).statuses());
+        }
+    }
+
+    record TakeOver(String id) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            desk.takeOver(desk.row(id));
+            return true;
+        }
+    }
+
+    record TakeOverSchedule(String name) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            new ScheduleDesk(desk).takeOver(name);
             return true;
         }
     }

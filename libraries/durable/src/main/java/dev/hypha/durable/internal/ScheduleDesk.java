@@ -1,18 +1,22 @@
 package dev.hypha.durable.internal;
 
+import dev.hypha.durable.Cron;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.Limit;
+import dev.hypha.durable.internal.Actions.Subject;
+import dev.hypha.durable.internal.data.CallOwner;
+import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.store.CallRow;
 import dev.hypha.durable.internal.store.Schedules;
-import dev.hypha.security.Permission;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/// Carries out an operator's orders for one schedule. Stopping it needs the right to cancel its calls, and causing
-/// runs needs that to retry them.
+/// Lists schedules with the other rules of a store, and carries out the orders for one schedule.
 record ScheduleDesk(Desk desk) {
     private static final int NAMES_MAX = 20;
 
@@ -25,48 +29,103 @@ record ScheduleDesk(Desk desk) {
         return desk.store().schedules();
     }
 
+    private List<Schedules.Listed> visible() {
+        return schedules().all().stream()
+                .filter(each -> desk.rights()
+                        .allow(Actions.seeSchedule(
+                                Subject.schedule(each.schedule().name(), each.ownership()))))
+                .toList();
+    }
+
+    List<DurableOperator.ScheduleStatus> statuses() {
+        List<Schedules.Listed> visible = visible();
+        if (visible.isEmpty()) {
+            desk.rights().require(Actions.listRules());
+        }
+        Map<String, Instant> paused = schedules().pauses().all();
+        return visible.stream()
+                .map(each -> DurableOperator.ScheduleStatus.of(
+                        each.schedule(),
+                        Optional.ofNullable(paused.get(each.schedule().name())),
+                        each.ownership().owner().name()))
+                .toList();
+    }
+
     Map<String, Instant> paused() {
-        desk.rights().require(Permission.READ_STATE);
-        return schedules().pauses().all();
+        Map<String, Instant> paused = new TreeMap<>();
+        statuses().forEach(each -> each.pausedSince().ifPresent(since -> paused.put(each.name(), since)));
+        return paused;
+    }
+
+    Request.Rules rules() {
+        Map<String, Limit> limits = new TreeMap<>(desk.store().limits().all());
+        limits.keySet().removeIf(name -> !desk.rights().allow(Actions.seeLimit(name)));
+        List<String> paused = desk.store().queries().paused().stream()
+                .filter(function -> desk.rights().allow(Actions.seePause(function)))
+                .toList();
+        List<Schedules.Listed> visible = visible();
+        if (visible.isEmpty() && paused.isEmpty() && limits.isEmpty()) {
+            desk.rights().require(Actions.listRules());
+        }
+        return new Request.Rules(
+                paused, visible.stream().map(Schedules.Listed::schedule).toList(), limits);
+    }
+
+    void define(String name, Cron cron, EncodedCall call) {
+        List<String> functions = desk.checked(call);
+        desk.rights()
+                .require(Actions.defineSchedule(name, functions, find(Names.word("the name of a schedule", name))));
+        CallOwner owner = desk.rights().owner();
+        schedules().define(name, cron, owner.notedIn(call), owner.callers());
+    }
+
+    boolean unschedule(String name) {
+        Optional<Subject> schedule = find(Names.word("the name of a schedule", name));
+        schedule.ifPresent(it -> desk.rights().require(Actions.control("remove", it)));
+        return schedule.isPresent() && schedules().remove(name);
     }
 
     boolean pause(String name) {
-        var _ = requireControl(name);
+        desk.rights().require(Actions.control("pause", subject(name)));
         return known(name, schedules().pauses().pause(name));
     }
 
     boolean resume(String name) {
-        requireStart(name);
+        desk.rights().require(Actions.run("resume", subject(name)));
         return known(name, schedules().pauses().resume(name));
     }
 
     String trigger(String name) {
-        requireStart(name);
+        desk.rights().require(Actions.run("trigger", subject(name)));
         String id = known(name, schedules().trigger(name));
         desk.wakeAll();
         return id;
     }
 
     DurableOperator.Backfill backfill(String name, Instant from, Instant to) {
-        requireStart(name);
+        desk.rights().require(Actions.run("backfill", subject(name)));
         return known(name, schedules().backfills().submit(name, from, to));
     }
 
     void remove(String name) {
-        var _ = requireControl(name);
+        desk.rights().require(Actions.control("remove", subject(name)));
         if (!schedules().remove(name)) {
             throw unknown(name);
         }
     }
 
-    private void requireStart(String name) {
-        desk.rights().require(Permission.CALL, requireControl(name).function());
+    void takeOver(String name) {
+        if (!schedules().changeOwner(name, desk.newOwnerOf(subject(name)))) {
+            throw unknown(name);
+        }
     }
 
-    private Schedules.Owner requireControl(String name) {
-        Schedules.Owner owner = known(name, Names.isStorable(name) ? schedules().owner(name) : Optional.empty());
-        desk.rights().requireControl(owner.function(), owner.callers());
-        return owner;
+    private Optional<Subject> find(String name) {
+        return schedules().ownership(name).map(it -> Subject.schedule(name, it));
+    }
+
+    private Subject subject(String name) {
+        return known(name, Names.isStorable(name) ? find(name) : Optional.empty());
     }
 
     private <T> T known(String name, Optional<T> answer) {
@@ -74,10 +133,8 @@ record ScheduleDesk(Desk desk) {
     }
 
     private DurableException unknown(String name) {
-        List<String> names = schedules().all().stream()
-                .filter(each -> desk.rights().maySee(each.function()))
-                .map(DurableOperator.Schedule::name)
-                .toList();
+        List<String> names =
+                visible().stream().map(each -> each.schedule().name()).toList();
         String listed = String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)));
         return new DurableException(
                 DurableException.Kind.NOT_FOUND,

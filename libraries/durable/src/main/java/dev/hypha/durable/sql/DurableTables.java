@@ -2,6 +2,7 @@ package dev.hypha.durable.sql;
 
 import dev.hypha.durable.CallQuery;
 import dev.hypha.durable.CallState;
+import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.security.Access;
@@ -35,7 +36,8 @@ public final class DurableTables implements TableProvider {
             Optional<String> node,
             Optional<String> parent,
             Optional<String> limitName,
-            Optional<String> limitKey) {}
+            Optional<String> limitKey,
+            Optional<String> owner) {}
 
     record ScheduleRow(
             String name,
@@ -44,7 +46,8 @@ public final class DurableTables implements TableProvider {
             String function,
             Instant nextAt,
             Optional<String> lastId,
-            Optional<Instant> pausedAt) {}
+            Optional<Instant> pausedAt,
+            Optional<String> owner) {}
 
     /// For [java.util.ServiceLoader].
     public DurableTables() {}
@@ -61,9 +64,8 @@ public final class DurableTables implements TableProvider {
     }
 
     private static void readSchedules(ClusterScan scan, Consumer<ScheduleRow> rows) {
-        DurableOperator operator = operator(scan);
-        Map<String, Instant> paused = operator.pausedSchedules();
-        operator.schedules()
+        operator(scan)
+                .scheduleStatuses()
                 .forEach(it -> rows.accept(new ScheduleRow(
                         it.name(),
                         it.expression(),
@@ -71,7 +73,8 @@ public final class DurableTables implements TableProvider {
                         it.function(),
                         it.next(),
                         it.lastId(),
-                        Optional.ofNullable(paused.get(it.name())))));
+                        it.pausedSince(),
+                        it.owner())));
     }
 
     private static DurableOperator operator(ClusterScan scan) {
@@ -96,6 +99,8 @@ public final class DurableTables implements TableProvider {
             scan.requireTime();
             DurableOperator.Page page = operator.list(
                     new CallQuery(states, function, only(scan, "id").orElse(""), cursor, PAGE));
+            Map<String, String> owners =
+                    operator.owners(page.calls().stream().map(CallStatus::id).toList());
             page.calls()
                     .forEach(it -> rows.accept(new CallRow(
                             it.id(),
@@ -109,7 +114,8 @@ public final class DurableTables implements TableProvider {
                             it.node(),
                             it.parent(),
                             it.limit(),
-                            it.key())));
+                            it.key(),
+                            Optional.ofNullable(owners.get(it.id())))));
             cursor = page.next();
         } while (cursor.isPresent());
     }

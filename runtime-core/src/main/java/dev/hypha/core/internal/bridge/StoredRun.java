@@ -12,6 +12,16 @@ public interface StoredRun {
     /// On whose behalf it runs. The node's policy decides about them at the start.
     List<Identity> callers();
 
+    /// The worker whose own program has submitted it, if it has no callers. Other nodes treat that one as its caller.
+    default Optional<Identity> submitter() {
+        return Optional.empty();
+    }
+
+    /// The function of the workflow whose step or compensation it is.
+    default Optional<String> workflow() {
+        return Optional.empty();
+    }
+
     /// The number of the attempt, from 1.
     int attempt();
 

@@ -1,7 +1,6 @@
 package dev.hypha.durable.internal.data;
 
 import dev.hypha.durable.Start;
-import java.util.List;
 import java.util.Optional;
 
 /// A call that is to be stored.
@@ -12,7 +11,8 @@ public record NewCall(String id, EncodedCall call, Timing timing, Optional<Strin
         return start.limit().map(limit -> Names.lane(limit, start.key().orElseThrow()));
     }
 
-    public NewCall onBehalfOf(List<String> callers) {
-        return new NewCall(id, call, timing, lane, new Origin(origin.node(), callers, origin.trace()));
+    public NewCall ownedBy(CallOwner owner) {
+        return new NewCall(
+                id, owner.notedIn(call), timing, lane, new Origin(origin.node(), owner.callers(), origin.trace()));
     }
 }

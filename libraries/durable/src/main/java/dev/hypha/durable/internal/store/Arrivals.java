@@ -33,8 +33,10 @@ final class Arrivals {
     }
 
     /// A signal that replaces another one keeps its place.
-    static void addSignal(Sql sql, long seq, String name) throws SQLException {
-        noteTime(sql, seq, SIGNAL_SENT, name, insert(sql, seq, "signal came", name, Optional.empty(), "open"));
+    static void addSignal(Sql sql, long seq, String name, Optional<String> sender) throws SQLException {
+        Optional<Placed> placed = insert(sql, seq, "signal came", name, Optional.empty(), "open");
+        noteTime(sql, seq, SIGNAL_SENT, name, placed);
+        SignalSenders.note(sql, seq, name, sender, placed.isEmpty());
     }
 
     private static Optional<Placed> insert(

@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.Ownership;
 import dev.hypha.durable.internal.data.Wake;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -36,7 +37,8 @@ public record CallRow(
         Optional<String> failure,
         long submitted,
         long due,
-        OptionalLong ended) {
+        OptionalLong ended,
+        Ownership ownership) {
 
     /// The [CallState] of a row `q` of `queue` that is not dead.
     static final String LIVE_STATE = """
@@ -54,7 +56,8 @@ public record CallRow(
                 CASE WHEN o.seq IS NULL THEN q.failure ELSE o.failure END AS failure,
                 CASE WHEN o.seq IS NOT NULL THEN o.state WHEN q.seq IS NULL THEN 'FAILED' ELSE
             """ + LIVE_STATE + """
-                END AS state
+                END AS state,
+            """ + Owners.PARENT_FUNCTION + "\n" + """
             FROM $calls c LEFT JOIN $queue q ON q.seq = c.seq LEFT JOIN $outcomes o ON o.seq = c.seq WHERE
             """;
 
@@ -79,7 +82,8 @@ public record CallRow(
                 Sql.optional(row, "failure"),
                 row.getLong("submitted"),
                 row.getLong("due"),
-                Sql.optionalLong(row, "ended"));
+                Sql.optionalLong(row, "ended"),
+                Owners.read(row));
     }
 
     /// A damaged state counts as a failure.

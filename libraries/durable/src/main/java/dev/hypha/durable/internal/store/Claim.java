@@ -3,6 +3,7 @@ package dev.hypha.durable.internal.store;
 import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.CheckedBytes;
 import dev.hypha.durable.internal.data.EncodedCall;
+import dev.hypha.durable.internal.data.Ownership;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -26,7 +27,12 @@ public record Claim(
         String trace,
         long due,
         Optional<String> waiting,
-        boolean cancelledWhileParked) {
+        boolean cancelledWhileParked,
+        Optional<String> parentFunction) {
+
+    public Ownership ownership() {
+        return Ownership.ofCall(id, call.kind().function(), parentFunction, callers, call.options());
+    }
 
     static Claim read(ResultSet row) throws SQLException {
         return new Claim(
@@ -41,7 +47,8 @@ public record Claim(
                 Sql.text(row, "trace"),
                 row.getLong("due"),
                 Sql.optional(row, "waiting"),
-                (row.getInt("cancel") & LiveRow.WHILE_PARKED) != 0);
+                (row.getInt("cancel") & LiveRow.WHILE_PARKED) != 0,
+                Sql.optional(row, "parent_function"));
     }
 
     static EncodedCall readCall(ResultSet row) throws SQLException {

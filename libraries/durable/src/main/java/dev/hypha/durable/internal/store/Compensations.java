@@ -126,12 +126,11 @@ public final class Compensations {
                     "UPDATE $waits SET state = 'over' WHERE seq = ? AND kind = 'compensation' AND name = ? RETURNING COALESCE(value, '')",
                     each.owner(),
                     each.name())) {
-                var _ = sql.dialect()
-                        .insert(
-                                sql,
-                                read(Names.compensationId(each.owner(), each.name()), json, workflow),
-                                OptionalLong.empty(),
-                                storeId);
+                NewCall stored = read(Names.compensationId(each.owner(), each.name()), json, workflow);
+                NewCall call = Owners.of(sql, each.owner())
+                        .map(it -> it.compensation(stored))
+                        .orElse(stored);
+                var _ = sql.dialect().insert(sql, call, OptionalLong.empty(), storeId);
             }
         }
     }

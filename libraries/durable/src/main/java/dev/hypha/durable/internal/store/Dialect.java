@@ -19,7 +19,7 @@ abstract class Dialect {
     static final String INSERT_CALL = """
             INSERT INTO $calls (id, parent, function_id, function_name, priority, placement, unit, options, arguments,
                     lane, callers, trace, origin, submitted, due)
-            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, COALESCE((SELECT callers FROM $calls WHERE seq = ?), ?), ?, ?,
                 {clock} + clock_offset, COALESCE(?, {clock} + clock_offset + ?)
             FROM $meta WHERE store_id = ? AND version = {version}
             ON CONFLICT (id) DO NOTHING
@@ -42,8 +42,8 @@ abstract class Dialect {
     /// The columns of [Claim#read], from a claimed row `q`.
     static final String CLAIMED = """
             q.seq, q.token, q.attempt, q.lane, q.checkpoint, q.cancel, c.id, c.function_id, c.function_name, c.priority,
-            c.placement, c.unit, c.options, c.arguments, c.callers, c.trace, c.origin, c.due
-            """;
+            c.placement, c.unit, c.options, c.arguments, c.callers, c.trace, c.origin, c.due,
+            """ + Owners.PARENT_FUNCTION + "\n";
 
     private final Map<String, String> words;
     private final Map<String, String> expanded = new ConcurrentHashMap<>();
@@ -91,6 +91,7 @@ abstract class Dialect {
             call.call().options(),
             call.call().arguments(),
             call.lane(),
+            parent,
             Origin.writeCallers(call.origin().callers()),
             call.origin().writeTrace(),
             call.origin().node(),

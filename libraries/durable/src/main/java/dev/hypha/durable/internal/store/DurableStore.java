@@ -169,6 +169,14 @@ public final class DurableStore implements AutoCloseable {
         return new Upkeep(database);
     }
 
+    public Owners owners() {
+        return new Owners(database);
+    }
+
+    public SignalSenders signalSenders() {
+        return new SignalSenders(database);
+    }
+
     public Queries queries() {
         return new Queries(database);
     }

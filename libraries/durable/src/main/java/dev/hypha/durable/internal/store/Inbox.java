@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Ownership;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
@@ -36,7 +37,11 @@ public final class Inbox {
     /// The call that gets a signal.
     ///
     /// @param outcome its state, if it has ended
-    public record Receiver(long seq, String id, String function, Optional<String> outcome) {
+    public record Receiver(long seq, String id, Ownership ownership, Optional<String> outcome) {
+        String function() {
+            return ownership.function();
+        }
+
         boolean isDeadLetter() {
             return outcome.equals(Optional.of(CallState.FAILED.name()));
         }
@@ -65,13 +70,14 @@ public final class Inbox {
 
     static Optional<Receiver> receiver(Sql sql, String id) throws SQLException {
         return sql.first(
-                "SELECT seq, function_name, (SELECT state FROM $outcomes WHERE seq = c.seq) AS outcome FROM $calls c WHERE id = ?",
-                row -> new Receiver(row.getLong(1), id, row.getString(2), Sql.optional(row, "outcome")),
+                "SELECT seq, (SELECT state FROM $outcomes WHERE seq = c.seq) AS outcome, " + Owners.COLUMNS
+                        + " FROM $calls c WHERE id = ?",
+                row -> new Receiver(row.getLong(1), id, Owners.read(row), Sql.optional(row, "outcome")),
                 id);
     }
 
     /// Returns whether this is the value that counts.
-    public boolean signal(Receiver to, String name, String json) {
+    public boolean signal(Receiver to, String name, String json, Optional<String> sender) {
         return database.run(Database.Mode.TRANSACTION, true, sql -> {
             if (to.mayStillRun() && sql.update("""
                     INSERT INTO $waits (seq, kind, name, value) VALUES (?, 'signal', ?, ?)
@@ -80,7 +86,7 @@ public final class Inbox {
                     WHERE ($waits.value IS NULL AND $waits.state = 'open' AND $waits.expires > {now})
                         OR $waits.state = 'doubted' OR ($waits.state = 'unreadable' AND ? = 1)
                     """, to.seq(), name, json, to.isDeadLetter()) > 0) {
-                Arrivals.addSignal(sql, to.seq(), name);
+                Arrivals.addSignal(sql, to.seq(), name, sender);
                 return notice(sql, to.seq());
             }
             return sql.exists(

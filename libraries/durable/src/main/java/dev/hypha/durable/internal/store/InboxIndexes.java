@@ -68,7 +68,7 @@ final class InboxIndexes {
                     lacking.stream()
                             .map(each -> PostgresDialect.INSTANCE.expand(each.name()))
                             .collect(Collectors.joining(" and ")),
-                    e.getMessage());
+                    NodeLog.oneLine(String.valueOf(e.getMessage())));
         }
     }
 

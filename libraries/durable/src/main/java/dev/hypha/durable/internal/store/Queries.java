@@ -7,6 +7,7 @@ import dev.hypha.durable.internal.data.CheckedBytes;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.data.Ownership;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ public final class Queries {
     /// @param failure as it is stored
     public record Ending(String function, boolean ended, Optional<CheckedBytes> result, Optional<String> failure) {}
 
+    /// The same with what decides who may read it.
+    public record OwnedEnding(Ownership ownership, Ending ending) {}
+
     /// A worker with a lease.
     ///
     /// @param functions the ids of those that it can run
@@ -56,19 +60,21 @@ public final class Queries {
     }
 
     /// Returns empty if the call is unknown.
-    public Optional<Ending> ending(long seq, String id) {
+    public Optional<OwnedEnding> ending(long seq, String id) {
         return database.read(sql -> sql.first(
-                """
-                SELECT function_name, o.result, o.failure,
+                "SELECT " + Owners.COLUMNS + """
+                , o.result, o.failure,
                     (SELECT 1 FROM $queue WHERE seq = c.seq AND state <> 'dead') AS live
                 FROM $calls c LEFT JOIN $outcomes o ON o.seq = c.seq
                 WHERE c.seq = ? AND (c.id = ? OR (c.id = ? AND c.parent IS NULL))
                 """,
-                row -> new Ending(
-                        row.getString("function_name"),
-                        row.getInt("live") == 0,
-                        Optional.ofNullable(row.getBytes("result")).map(CheckedBytes::stored),
-                        Sql.optional(row, "failure")),
+                row -> new OwnedEnding(
+                        Owners.read(row),
+                        new Ending(
+                                row.getString("function_name"),
+                                row.getInt("live") == 0,
+                                Optional.ofNullable(row.getBytes("result")).map(CheckedBytes::stored),
+                                Sql.optional(row, "failure"))),
                 seq,
                 id,
                 Names.endedId(seq, id)));

@@ -30,7 +30,10 @@ final class ReplicaIdentity {
                     return add(sql, table);
                 });
             } catch (DurableException e) {
-                LOG.info("{} gets its replica identity at a later start: {}", table, e.getMessage());
+                LOG.info(
+                        "{} gets its replica identity at a later start: {}",
+                        table,
+                        NodeLog.oneLine(String.valueOf(e.getMessage())));
             }
         }
     }

@@ -4,15 +4,19 @@ import dev.hypha.durable.Cron;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.CallOwner;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Origin;
+import dev.hypha.durable.internal.data.Ownership;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -25,10 +29,8 @@ public final class Schedules {
     private final Database database;
     private final String storeId;
 
-    /// Whose a schedule is.
-    ///
-    /// @param callers the column as it is stored
-    public record Owner(String function, String callers) {}
+    /// A schedule with what decides who may see it.
+    public record Listed(DurableOperator.Schedule schedule, Ownership ownership) {}
 
     /// Statements for a schedule that is locked.
     interface Change<T> {
@@ -115,24 +117,54 @@ public final class Schedules {
         });
     }
 
-    public Optional<Owner> owner(String name) {
+    /// Returns empty if the name is unknown.
+    public Optional<Ownership> ownership(String name) {
         return database.read(sql -> sql.first(
-                "SELECT function_name, callers FROM $schedules WHERE name = ?",
-                row -> new Owner(row.getString(1), row.getString(2)),
+                "SELECT function_name, callers, definition FROM $schedules WHERE name = ?",
+                Schedules::readOwnership,
                 name));
     }
 
-    public List<DurableOperator.Schedule> all() {
+    private static Ownership readOwnership(ResultSet row) throws SQLException {
+        String options;
+        try {
+            options = Objects.requireNonNullElse(
+                    Json.read(row.getString("definition"), EncodedCall.class).options(), "");
+        } catch (RuntimeException e) {
+            options = ""; // it is damaged, and must still be listed and removed
+        }
+        return new Ownership(
+                row.getString("function_name"), Optional.empty(), CallOwner.read(row.getString("callers"), options));
+    }
+
+    /// Gives a schedule and its runs that have not started another owner. Returns false if the name is unknown.
+    public boolean changeOwner(String name, CallOwner owner) {
+        return change(database, name, (sql, row) -> {
+                    EncodedCall call = owner.notedIn(row.decode().call());
+                    sql.update(
+                            "UPDATE $schedules SET definition = ?, callers = ? WHERE name = ?",
+                            Json.write(call),
+                            Origin.writeCallers(owner.callers()),
+                            name);
+                    return replaceUnstarted(sql, name, call, owner.callers());
+                })
+                .isPresent();
+    }
+
+    /// In the order of their names.
+    public List<Listed> all() {
         return database.read(sql -> sql.query(
-                "SELECT name, expression, zone, function_name, due, (SELECT id FROM $calls WHERE seq = "
+                "SELECT name, expression, zone, function_name, due, callers, definition, (SELECT id FROM $calls WHERE seq = "
                         + SchedulePauses.LAST_RUN + ") AS id FROM $schedules s ORDER BY name",
-                row -> new DurableOperator.Schedule(
-                        row.getString("name"),
-                        row.getString("expression"),
-                        row.getString("zone"),
-                        row.getString("function_name"),
-                        Instant.ofEpochMilli(row.getLong("due")),
-                        Sql.optional(row, "id"))));
+                row -> new Listed(
+                        new DurableOperator.Schedule(
+                                row.getString("name"),
+                                row.getString("expression"),
+                                row.getString("zone"),
+                                row.getString("function_name"),
+                                Instant.ofEpochMilli(row.getLong("due")),
+                                Sql.optional(row, "id")),
+                        readOwnership(row))));
     }
 
     /// Submits a run for the present moment, also during a pause.

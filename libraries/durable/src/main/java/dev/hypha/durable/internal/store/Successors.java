@@ -5,6 +5,7 @@ import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
+import dev.hypha.durable.internal.data.Ownership;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
@@ -19,16 +20,24 @@ public final class Successors {
     private final Database database;
     private final String storeId;
 
+    /// Throws if a sender may not use the call that has the id.
+    public interface Check {
+        /// Checks one call.
+        ///
+        /// @param replaces whether the message would start a successor
+        void of(Ownership existing, boolean replaces);
+    }
+
     Successors(Database database, String storeId) {
         this.database = database;
         this.storeId = storeId;
     }
 
     /// Returns whether this is the value of the message's key.
-    public boolean sendOrStart(NewCall call, Inbox.Sent message) {
+    public boolean sendOrStart(NewCall call, Inbox.Sent message, Check check) {
         return database.run(Database.Mode.TRANSACTION, true, sql -> {
             while (true) {
-                Optional<Boolean> counts = tryToSend(sql, call, message);
+                Optional<Boolean> counts = tryToSend(sql, call, message, check);
                 if (counts.isPresent()) {
                     return counts.get();
                 }
@@ -37,7 +46,7 @@ public final class Successors {
     }
 
     /// Returns empty if the id has got another call, through this sender or another.
-    private Optional<Boolean> tryToSend(Sql sql, NewCall call, Inbox.Sent message) throws SQLException {
+    private Optional<Boolean> tryToSend(Sql sql, NewCall call, Inbox.Sent message, Check check) throws SQLException {
         Optional<Inbox.Receiver> found = Inbox.receiver(sql, call.id());
         if (found.isEmpty()) {
             var _ = submit(sql, call);
@@ -56,7 +65,10 @@ public final class Successors {
                 to.seq(),
                 call.id())) {
             return Optional.empty();
-        } else if (Inbox.isOpen(sql, to.seq())) {
+        }
+        boolean isOpen = Inbox.isOpen(sql, to.seq());
+        check.of(to.ownership(), !isOpen);
+        if (isOpen) {
             return Optional.of(Inbox.add(sql, to.seq(), message, "open"));
         }
         Optional<Boolean> matches = Inbox.matchesDelivered(sql, to.seq(), message);

@@ -5,6 +5,8 @@
 ///
 /// A call whose `parent` is 0 is deleted, and stays only for its compensations: see `DeletedCalls`.
 ///
+/// The column `callers` has the owner of a call. If it is `[]`, `options` may name a worker: see `CallOwner`.
+///
 /// The states of a row in `queue`:
 ///
 /// | state | meaning |
@@ -33,6 +35,7 @@
 /// | `undoing`, `stopping` | the number of a workflow | `Undoing` |
 /// | `history` | the kind and name of an operation; `expires` is its position, and `value` its time | `History` |
 /// | `message sent`, `signal sent` | that of the message or signal; `expires` is its time | `Arrivals` |
+/// | `signal sender` | that of the signal | `SignalSenders` |
 /// | `closed`, `unread`, `unread signals` | none | `Inbox`, `UnreadMessages` |
 /// | `asker` | a hash of the message, and the number of the workflow that has asked | `HeldReplies` |
 /// | `reply` | that of its message | `Replies` |
