@@ -33,6 +33,7 @@ public final class DurableGroup implements CommandGroup {
                 .add("retry", _ -> new DurableOrders.RetryFailed(surroundings))
                 .add("cancel", _ -> new DurableOrders.Cancel(surroundings))
                 .add("delete", _ -> new DurableOrders.Delete(surroundings))
+                .add("take-over", _ -> new DurableOrders.TakeOver(surroundings))
                 .add("signal", _ -> new DurableOrders.Signal(surroundings))
                 .add("ask", _ -> new WorkflowCommands.Ask(surroundings))
                 .add("reschedule", _ -> new DurableOrders.Reschedule(surroundings))

@@ -94,17 +94,38 @@ final class DurableOrders {
         @Option(names = "--force", description = "Also if later steps or compensations may have undone work.")
         private boolean force;
 
+        @Option(names = "--take-over", description = "First become their owner, so that they run with your rights.")
+        private boolean takesOver;
+
         RetryFailed(Surroundings surroundings) {
             super(surroundings, "retried");
         }
 
         @Override
         boolean give(DurableOperator operator, String id) {
+            if (takesOver) {
+                operator.takeOver(id);
+            }
             if (force) {
                 operator.forceRetry(id);
             } else {
                 operator.retry(id);
             }
+            return true;
+        }
+    }
+
+    @Command(
+            name = "take-over",
+            description = "Makes you the owner of calls. Their steps and compensations then run with your rights.")
+    static final class TakeOver extends ForCalls {
+        TakeOver(Surroundings surroundings) {
+            super(surroundings, "taken");
+        }
+
+        @Override
+        boolean give(DurableOperator operator, String id) {
+            operator.takeOver(id);
             return true;
         }
     }
@@ -202,7 +223,7 @@ final class DurableOrders {
             try {
                 due = when.contains(":")
                         ? OffsetDateTime.parse(when).toInstant()
-                        : operator.counts().now().plus(Durations.parse(when));
+                        : operator.timeline(id).now().plus(Durations.parse(when));
             } catch (DateTimeException | IllegalArgumentException e) {
                 throw wrong("'" + when
                         + "' is neither a delay such as 2h nor a time with its offset, such as 2030-05-01T09:00+02:00");

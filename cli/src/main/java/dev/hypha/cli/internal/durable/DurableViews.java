@@ -1,6 +1,9 @@
 package dev.hypha.cli.internal.durable;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.cli.internal.support.DisplayText;
+import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.support.Table;
 import dev.hypha.durable.CallState;
@@ -22,6 +25,11 @@ import picocli.CommandLine.Parameters;
 final class DurableViews {
     private DurableViews() {}
 
+    /// The JSON of a record, with one more field.
+    private static JsonNode with(Record value, String name, Object more) {
+        return ((ObjectNode) RecordJson.of(value)).set(name, RecordJson.of(more));
+    }
+
     @Command(name = "status", description = "Counts the calls, and lists workers, pauses, schedules and limits.")
     static final class Status extends DurableCommand {
         Status(Surroundings surroundings) {
@@ -36,7 +44,7 @@ final class DurableViews {
                     .forEach(state ->
                             calls.put(DisplayText.lower(state), counts.calls().getOrDefault(state, 0L)));
             List<String> paused = operator.paused();
-            List<ScheduleCommands.Listed> schedules = ScheduleCommands.Listed.all(operator);
+            List<DurableOperator.ScheduleStatus> schedules = operator.scheduleStatuses();
             Map<String, String> limits = new TreeMap<>();
             operator.limits().forEach((name, limit) -> limits.put(name, limit.toString()));
             print(
@@ -64,7 +72,8 @@ final class DurableViews {
                         limits.forEach((name, limit) -> facts.add("limit " + name, limit));
                         schedules.forEach(it -> facts.add(
                                 "schedule " + it.name(),
-                                it.function() + " at '" + it.expression() + "' " + it.zone() + ", " + it.state()));
+                                it.function() + " at '" + it.expression() + "' " + it.zone() + ", "
+                                        + ScheduleCommands.stateOf(it)));
                         facts.print(out());
                     });
             return OK;
@@ -97,18 +106,21 @@ final class DurableViews {
             }
             List<CallStatus> found = calls(operator, filter.query().in(states.toArray(CallState[]::new)), limit + 1);
             List<CallStatus> calls = found.subList(0, Math.min(limit, found.size()));
-            print(Map.of("calls", calls, "more", found.size() > limit), () -> {
+            Map<String, String> owners =
+                    operator.owners(calls.stream().map(CallStatus::id).toList());
+            print(Map.of("calls", calls, "more", found.size() > limit, "owners", owners), () -> {
                 if (calls.isEmpty()) {
                     out().println(filter.isGiven() || !states.isEmpty() ? "no durable call fits" : "no durable calls");
                     return;
                 }
-                Table table = new Table("ID", "FUNCTION", "STATE", "ATTEMPT", "SUBMITTED", "REASON");
+                Table table = new Table("ID", "FUNCTION", "STATE", "ATTEMPT", "SUBMITTED", "OWNER", "REASON");
                 calls.forEach(call -> table.add(
                         call.id(),
                         call.function(),
                         DisplayText.lower(call.state()),
                         "" + call.attempt(),
                         time(call.submitted()),
+                        DisplayText.line(owners.getOrDefault(call.id(), "-")),
                         DisplayText.line(call.reason())));
                 table.print(out());
                 if (found.size() > limit) {
@@ -139,8 +151,10 @@ final class DurableViews {
                 return NOT_WELL;
             }
             DurableOperator.Details details = found.get();
-            print(details, () -> {
-                facts(details).print(out());
+            Optional<String> owner =
+                    Optional.ofNullable(operator.owners(List.of(id)).get(id));
+            print(with(details, "owner", owner), () -> {
+                facts(details, owner).print(out());
                 printSteps(details);
                 printWaits(details.waits());
                 details.failure().ifPresent(failure -> {
@@ -154,7 +168,7 @@ final class DurableViews {
             return OK;
         }
 
-        private static Table facts(DurableOperator.Details details) {
+        private static Table facts(DurableOperator.Details details, Optional<String> owner) {
             CallStatus call = details.status();
             Table facts = new Table();
             BiConsumer<String, String> add = (name, value) -> {
@@ -181,6 +195,7 @@ final class DurableViews {
             add.accept("due", time(call.due()));
             add.accept("ended", call.ended().map(DurableCommand::time).orElse(""));
             add.accept("options", details.options());
+            add.accept("owner", owner.orElse(""));
             add.accept("callers", String.join(", ", details.callers()));
             add.accept("trace", details.traceId().orElse(""));
             return facts;
@@ -231,15 +246,17 @@ final class DurableViews {
         @Override
         int run(DurableOperator operator) {
             DurableOperator.Timeline timeline = operator.timeline(id);
-            Table table = new Table("KIND", "NAME", "STATE", "BEGAN", "ENDED");
+            Map<String, String> senders = operator.signalSenders(id);
+            Table table = new Table("KIND", "NAME", "STATE", "BEGAN", "ENDED", "SENDER");
             timeline.activities()
                     .forEach(it -> table.add(
                             it.kind(),
                             DisplayText.line(it.name()),
                             it.state(),
                             it.began().map(DurableCommand::time).orElse("-"),
-                            it.ended().map(DurableCommand::time).orElse("-")));
-            print(timeline, () -> table.print(out()));
+                            it.ended().map(DurableCommand::time).orElse("-"),
+                            DisplayText.line(it.kind().equals("signal") ? senders.getOrDefault(it.name(), "") : "")));
+            print(with(timeline, "senders", senders), () -> table.print(out()));
             return OK;
         }
     }

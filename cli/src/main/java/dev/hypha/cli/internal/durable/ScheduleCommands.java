@@ -7,6 +7,7 @@ import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.support.Table;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.DurableOperator.ScheduleStatus;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -31,43 +32,23 @@ final class ScheduleCommands {
                 .add("trigger", _ -> new Trigger(surroundings))
                 .add("backfill", _ -> new Backfill(surroundings))
                 .add("remove", _ -> new Remove(surroundings))
+                .add("take-over", _ -> new TakeOver(surroundings))
                 .below(new CommandLine(new Schedules()));
     }
 
     @Command(name = "schedule", description = "Lists, pauses, resumes, triggers, backfills and removes schedules.")
     private static final class Schedules extends Help {}
 
-    /// A schedule as the REST API lists it.
-    record Listed(
-            String name,
-            String expression,
-            String zone,
-            String function,
-            Instant next,
-            Optional<String> lastId,
-            Optional<Instant> pausedSince) {
-        static List<Listed> all(DurableOperator operator) {
-            Map<String, Instant> paused = operator.pausedSchedules();
-            return operator.schedules().stream()
-                    .map(it -> new Listed(
-                            it.name(),
-                            it.expression(),
-                            it.zone(),
-                            it.function(),
-                            it.next(),
-                            it.lastId(),
-                            Optional.ofNullable(paused.get(it.name()))))
-                    .toList();
-        }
-
-        String state() {
-            return pausedSince
-                    .map(since -> "paused since " + DurableCommand.time(since))
-                    .orElse("next " + DurableCommand.time(next));
-        }
+    static String stateOf(ScheduleStatus schedule) {
+        return schedule.pausedSince()
+                .map(since -> "paused since " + DurableCommand.time(since))
+                .orElse("next " + DurableCommand.time(schedule.next()));
     }
 
-    @Command(name = "ls", aliases = "list", description = "Lists the schedules, with their pauses and last runs.")
+    @Command(
+            name = "ls",
+            aliases = "list",
+            description = "Lists the schedules, with their pauses, last runs and owners.")
     static final class Listing extends DurableCommand {
         Listing(Surroundings surroundings) {
             super(surroundings);
@@ -75,20 +56,21 @@ final class ScheduleCommands {
 
         @Override
         int run(DurableOperator operator) {
-            List<Listed> schedules = Listed.all(operator);
+            List<ScheduleStatus> schedules = operator.scheduleStatuses();
             print(Map.of("schedules", schedules), () -> {
                 if (schedules.isEmpty()) {
                     out().println("no schedules");
                     return;
                 }
-                Table table = new Table("NAME", "TIMES", "ZONE", "FUNCTION", "STATE", "LAST RUN");
+                Table table = new Table("NAME", "TIMES", "ZONE", "FUNCTION", "STATE", "LAST RUN", "OWNER");
                 schedules.forEach(it -> table.add(
                         it.name(),
                         it.expression(),
                         it.zone(),
                         it.function(),
-                        it.state(),
-                        it.lastId().orElse("-")));
+                        stateOf(it),
+                        it.lastId().orElse("-"),
+                        DisplayText.line(it.owner().orElse("-"))));
                 table.print(out());
             });
             return OK;
@@ -204,6 +186,19 @@ final class ScheduleCommands {
                 throw wrong(option + " must be a time with its offset, such as 2026-05-01T00:00+02:00 or"
                         + " 2026-05-01T00:00Z, was '" + text + "'");
             }
+        }
+    }
+
+    @Command(name = "take-over", description = "Makes you its owner, so that its runs have your rights.")
+    static final class TakeOver extends ForSchedule {
+        TakeOver(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(DurableOperator operator) {
+            operator.takeOverSchedule(name);
+            return sayChanged(true, "took over " + name);
         }
     }
 

@@ -21,7 +21,8 @@ record DurableDetails(
         List<DurableStep> steps,
         long stepCount,
         List<DurableWait> waits,
-        Map<String, String> published) {
+        Map<String, String> published,
+        Optional<String> owner) {
 
     record DurableFailure(String code, String message, String stackTrace) {}
 
@@ -29,7 +30,7 @@ record DurableDetails(
 
     record DurableWait(String name, boolean signal, Optional<Instant> until, boolean received, boolean over) {}
 
-    static DurableDetails of(DurableOperator.Details call, Map<String, String> published) {
+    static DurableDetails of(DurableOperator.Details call, Map<String, String> published, Optional<String> owner) {
         return new DurableDetails(
                 call.status(),
                 call.options(),
@@ -44,6 +45,7 @@ record DurableDetails(
                 call.waits().stream()
                         .map(it -> new DurableWait(it.name(), it.signal(), it.until(), it.received(), it.over()))
                         .toList(),
-                published);
+                published,
+                owner);
     }
 }

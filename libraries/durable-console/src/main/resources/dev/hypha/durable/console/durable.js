@@ -20,11 +20,11 @@ function Store({ query }) {
       ? html`<section><${Empty} title="No worker has a store">Set <code>durable.path</code> or <code>durable.url</code> on the workers.<//></section>`
       : html`
         <section>
-          <${Facts} of=${{
+          ${"queued" in calls && html`<${Facts} of=${{
             ...Object.fromEntries(STATES.map((state) => [state[0].toUpperCase() + state.slice(1), html`<a href="#/durable?state=${state}">${count(calls[state])}</a>`])),
             "Oldest due call": oldestDueSeconds > 0 ? duration(oldestDueSeconds) : null,
             Workers: workers.join(", ") || "none",
-          }} />
+          }} />`}
           <div class="row">
             ${paused.map((name) => html`<${Action} key=${name} run=${() => post("durable/resume", { function: name })}>
               Resume ${name === "*" ? "all" : short(name)}<//>`)}
@@ -35,8 +35,8 @@ function Store({ query }) {
         <${Calls} query=${query} />
         ${schedules.length > 0 && html`<section>
           <h2>Schedules</h2>
-          <${Table} label="Schedules" rows=${schedules} id=${(it) => it.name} columns=${["Schedule", "Times", "Function", "Next", "Last run"]}
-            cells=${(it) => [html`<a href="#/${withQuery("durable", { schedule: it.name })}">${it.name}</a>`, times(it), short(it.function),
+          <${Table} label="Schedules" rows=${schedules} id=${(it) => it.name} columns=${["Schedule", "Times", "Function", "Owner", "Next", "Last run"]}
+            cells=${(it) => [html`<a href="#/${withQuery("durable", { schedule: it.name })}">${it.name}</a>`, times(it), short(it.function), it.owner,
               it.pausedSince ? html`<${State} of="paused" />` : date(it.next), it.lastId && html`<${Link} id=${it.lastId} />`]} />
         </section>`}
         ${limits.length > 0 && html`<section>
@@ -58,19 +58,19 @@ function Calls({ query: { state, prefix, after } }) {
         <label>Id begins with <input name="prefix" defaultValue=${prefix} /></label>
       </div>
     <//>
-    <${Loaded} from=${page}>${({ calls, next }) => html`
+    <${Loaded} from=${page}>${({ calls, next, owners }) => html`
       ${calls.length === 0 && (state || prefix
         ? html`<${Empty} title="No call fits"><a href="#/durable">Show all</a>.<//>`
         : html`<${Empty} title="No durable calls yet">A program stores them with <code>Durable.submit</code>.<//>`)}
-      <${CallTable} calls=${calls} />
+      <${CallTable} calls=${calls} owners=${owners} />
       ${next && html`<p><a href="#/${withQuery("durable", { state, prefix, after: next })}">Older calls</a></p>`}`}
     <//>
   </section>`;
 }
 
-function CallTable({ calls }) {
-  return html`<${Table} label="Calls" rows=${calls} id=${(call) => call.id} columns=${["Call", "Function", "State", "Submitted"]}
-    cells=${(call) => [html`<${Link} id=${call.id} />`, short(call.function), html`<${State} of=${call.state} /><div>${call.reason}</div>`, date(call.submitted)]} />`;
+function CallTable({ calls, owners }) {
+  return html`<${Table} label="Calls" rows=${calls} id=${(call) => call.id} columns=${["Call", "Function", "State", "Submitted", "Owner"]}
+    cells=${(call) => [html`<${Link} id=${call.id} />`, short(call.function), html`<${State} of=${call.state} /><div>${call.reason}</div>`, date(call.submitted), Object.hasOwn(owners, call.id) && owners[call.id]]} />`;
 }
 
 function Schedule({ name }) {
@@ -86,6 +86,7 @@ function Schedule({ name }) {
           <${Facts} of=${{
             Times: times(schedule),
             Function: schedule.function,
+            Owner: schedule.owner,
             "Paused since": schedule.pausedSince && date(schedule.pausedSince),
             Next: schedule.pausedSince ? null : date(schedule.next),
             "Last run": schedule.lastId && html`<${Link} id=${schedule.lastId} />`,
@@ -124,10 +125,10 @@ function Backfill({ name }) {
 
 function Runs({ name }) {
   const prefix = `hypha:schedule/${name}/`;
-  const { calls = [], next } = useApi("durable/calls", { prefix }).data ?? {};
+  const { calls = [], next, owners } = useApi("durable/calls", { prefix }).data ?? {};
   return calls.length > 0 && html`<section>
     <h2>Runs</h2>
-    <${CallTable} calls=${calls} />
+    <${CallTable} calls=${calls} owners=${owners} />
     ${next && html`<p><a href="#/${withQuery("durable", { prefix, after: next })}">Older runs</a></p>`}
   </section>`;
 }
@@ -136,7 +137,7 @@ function Call({ id }) {
   const details = useApi("durable/call", { id });
   return html`
     <h1>${id} ${details.data && html`<${State} of=${details.data.status.state} />`}</h1>
-    <${Loaded} from=${details}>${({ status, options, callers, traceId, failure, crashes, steps, stepCount, waits, published }) => html`
+    <${Loaded} from=${details}>${({ status, options, callers, traceId, failure, crashes, steps, stepCount, waits, published, owner }) => html`
       <section>
         ${status.reason && status.reason !== `${failure?.code} ${failure?.message}` && html`<p class="lead">${status.reason}</p>`}
         <${Facts} of=${{
@@ -150,6 +151,7 @@ function Call({ id }) {
           Due: date(status.due),
           Ended: status.ended && date(status.ended),
           Options: options || null,
+          Owner: owner,
           Callers: callers.join(", ") || null,
           Trace: traceId,
         }} />
@@ -182,7 +184,7 @@ function Call({ id }) {
 }
 
 function Timeline({ id, status }) {
-  const { activities = [], now } = useApi("durable/timeline", { id }).data ?? {};
+  const { activities = [], now, senders } = useApi("durable/timeline", { id }).data ?? {};
   if (activities.length === 0) return null;
   const endOf = (it) => Date.parse(it.ended ?? now);
   const begin = Date.parse(status.submitted);
@@ -197,7 +199,7 @@ function Timeline({ id, status }) {
         return [
           it.id ? html`<${Link} id=${it.id}>${it.name}<//>` : it.name,
           it.kind === "first" ? "first of several" : it.kind,
-          html`<${State} of=${it.state} />`,
+          html`<${State} of=${it.state} />${it.kind === "signal" && Object.hasOwn(senders, it.name) && html`<div>from ${senders[it.name]}</div>`}`,
           it.began && duration(millis / 1000),
           it.began && html`<span class="bar" role="img" aria-label=${label} title=${label}>
             <i class="ran ${it.id ? TONES[it.state] ?? "plain" : "plain"}" style=${width(millis)} /><i style=${width(end - endOf(it))} />
