@@ -12,6 +12,7 @@ import dev.hypha.durable.Scripts.Position;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +122,47 @@ class ReplayCheckTest extends WithWorkers {
         assertEquals(1, scripts.starts("bill 2"));
     }
 
+    /// Leaves the workflow at the step `mail`, which runs until the latch is opened.
+    private CountDownLatch standAtMail() {
+        start();
+        CountDownLatch mail = new CountDownLatch(1);
+        scripts.define("send", () -> {
+            TaskContext.current().checkpoint(new Position(0)); // so that a drain hands it back at once
+            mail.await();
+            return "";
+        });
+        submitParent("id", () -> {
+            step("bill");
+            step("archive");
+            Durable.current().step("mail", repeatable("send")).join();
+            return continueWith("old");
+        });
+        awaitStarts("send", 1);
+        return mail;
+    }
+
+    @Test
+    void theLastStepBeforeContinuingMayBeRemoved() throws Exception {
+        CountDownLatch mail = standAtMail();
+        release(() -> continueWith(step("bill")));
+        assertBlocked("continues as new before the step 'archive'");
+        try (Warnings log = new Warnings()) {
+            release(() -> continueWith(step("bill") + ", " + step("archive")));
+            log.await("has come to its end without the step 'mail'");
+        }
+        mail.countDown();
+        assertEquals("state bill done, archive done done", join("id"));
+    }
+
+    @Test
+    void strictReplayBlocksBeforeTheLastStepToo() throws Exception {
+        settings = DurableOptions::strictReplay;
+        CountDownLatch mail = standAtMail();
+        release(() -> continueWith(step("bill") + step("archive")));
+        mail.countDown();
+        assertBlocked("continues as new before the step 'mail'");
+    }
+
     @Test
     void aCheckpointStandsForAllBeforeIt() throws Exception {
         start();
@@ -204,23 +246,35 @@ class ReplayCheckTest extends WithWorkers {
     }
 
     @Test
-    void anotherValueBlocksAndOtherWordsDoNot() throws Exception {
-        record First(int price, String note) {}
-        record Second(int price, String note, boolean express) {}
+    void anotherReplyOnlyGetsAWarning() throws Exception {
+        record Offer(int number, String word, boolean isCached, List<String> items) {}
+        Offer first = new Offer(5, "heads", false, List.of());
         start();
-        submitParent("id", () -> replying(new First(5, "thank you")));
+        submitParent("id", () -> replying(first));
         durable.send("id", "order", "a", "tea");
         awaitRest("id", "'go'");
 
-        release(() -> replying(new First(6, "thank you")));
-        assertBlocked("gives another reply");
-
         try (Warnings log = new Warnings()) {
-            release(() -> replying(new Second(5, "many thanks", false)));
+            release(() -> replying(new Offer(6, "tails", true, List.of("tea"))));
             log.await("HYP-DUR-035");
         }
-        assertEquals(
-                Optional.of(new First(5, "thank you")), durable.ask("id", "order", "a", "tea", First.class, FOR_EVER));
+        assertEquals(Optional.of(first), durable.ask("id", "order", "a", "tea", Offer.class, FOR_EVER));
+        durable.signal("id", "go", "on");
+        assertEquals("on", join("id"));
+    }
+
+    @Test
+    void strictReplayBlocksAnotherReply() throws Exception {
+        settings = DurableOptions::strictReplay;
+        start();
+        submitParent("id", () -> replying(List.of(5, 6)));
+        durable.send("id", "order", "a", "tea");
+        awaitRest("id", "'go'");
+
+        release(() -> replying(List.of(5, 7)));
+        assertBlocked("replied to the message 'a', which this code answers differently");
+
+        release(() -> replying(List.of(6, 5)));
         durable.signal("id", "go", "on");
         assertEquals("on", join("id"));
     }

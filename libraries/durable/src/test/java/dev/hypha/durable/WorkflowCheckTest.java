@@ -64,7 +64,7 @@ class WorkflowCheckTest extends WithWorkers {
                 next.refuse("too much");
             } else {
                 sum += next.value();
-                next.reply(sum);
+                next.reply(edit.equals("other reply") ? "the sum is " + sum : sum);
             }
         }
         return edit.equals("shorter loop that continues") ? own.continueAsNew(repeatable("next")) : "" + sum;
@@ -85,7 +85,7 @@ class WorkflowCheckTest extends WithWorkers {
                         .functions(new ScriptsCatalogue())
                         .bind(Scripts.class, newCode)
                         .start();
-                WorkflowCheck check = WorkflowCheck.start(local)) {
+                WorkflowCheck check = WorkflowCheck.start(local, settings)) {
             return check.replay(export);
         }
     }
@@ -139,6 +139,31 @@ class WorkflowCheckTest extends WithWorkers {
                 assertEquals("301", join("id"));
             }
         }
+    }
+
+    @Test
+    void theWarningsAreThoseOfTheDeployment() throws Exception {
+        openAccount();
+        assertEquals(List.of(), check(() -> account("none")).warnings());
+        assertHas(check(() -> account("added step")).warnings().toString(), "HYP-DUR-028", "the step 'audit'");
+        assertHas(check(() -> account("other reply")).warnings().toString(), "HYP-DUR-035", "the message 'a'");
+        List<String> warnings = check(() -> account("removed step")).warnings();
+        assertEquals(1, warnings.size(), warnings::toString);
+        try (Warnings log = new Warnings()) {
+            release("id", () -> account("removed step"));
+            durable.send("id", "book", "d", 1);
+            log.await(warnings.getFirst());
+        }
+    }
+
+    @Test
+    void strictReplayBlocksAsOnAWorker() throws Exception {
+        settings = DurableOptions::strictReplay;
+        openAccount();
+        Result result = check(() -> account("other reply"));
+        assertVerdict(Verdict.BLOCKED, "durable.strict-replay", result);
+        release("id", () -> account("other reply"));
+        awaitReason("id", "it is blocked: " + result.message());
     }
 
     @Test
@@ -249,6 +274,21 @@ class WorkflowCheckTest extends WithWorkers {
         assertHas(same.warnings().toString(), "charge is broken");
         assertVerdict(Verdict.THROWS, "NumberFormatException", check(() -> "" + Integer.parseInt(step("open"))));
         assertVerdict(Verdict.THROWS, "NumberFormatException", check(() -> "" + Integer.parseInt("at once")));
+    }
+
+    record Approval(boolean approved) {}
+
+    @Test
+    void strictSignalsBlockAsOnAWorker() throws Exception {
+        start();
+        Callable<String> code = () -> signal("go") + Durable.current().await("approval", Approval.class, FOR_EVER);
+        submitParent("id", () -> signal("go") + signal("other"));
+        durable.signal("id", "approval", Map.of("aproved", true));
+        durable.signal("id", "go", "");
+        awaitRest("id", "'other'");
+        assertVerdict(Verdict.FITS, "it ends", check(code));
+        settings = DurableOptions::strictSignals;
+        assertVerdict(Verdict.BLOCKED, "'aproved'", check(code));
     }
 
     @Test

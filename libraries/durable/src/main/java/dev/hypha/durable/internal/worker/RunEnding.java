@@ -2,7 +2,9 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.Failure;
 import dev.hypha.Outcome;
+import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Millis;
 import dev.hypha.durable.internal.data.Results;
 import dev.hypha.durable.internal.data.StoredFailure;
@@ -18,6 +20,17 @@ import org.jspecify.annotations.Nullable;
 /// @param handedBack whether the worker has stopped the run, so that another one can take its place
 /// @param drained whether the node's drain may have stopped it
 record RunEnding(Run run, boolean handedBack, boolean drained) {
+    /// The report of a run whose call could not be decoded.
+    static Report ofUndecoded(Run run, Throwable thrown) {
+        if (thrown instanceof DurableException e && e.code().equals(Errors.UNREADABLE)) {
+            return new Report.Blocked(run.runId(), StoredFailure.of(e, false));
+        }
+        Failure failure = thrown instanceof DurableException e
+                ? StoredFailure.of(e, false)
+                : new Failure.Threw(ThrowableData.of(thrown), run.context().node());
+        return new Report.Failed(run.runId(), failure, OptionalLong.empty());
+    }
+
     Report reportOf(Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Success<?> success -> reportOfResult(success.value());
@@ -61,14 +74,19 @@ record RunEnding(Run run, boolean handedBack, boolean drained) {
             when run.context().host().isRetried(run.call(), threw, run.attempt()) -> retry(threw);
             case Failure.Threw threw ->
                 new Report.Failed(id, threw, run.parent().steps().causeOf(threw.thrown()));
-            case Failure.TimedOut _ when isRetriedAfterTimeout() -> retry(failure);
+            case Failure.TimedOut _ when run.call().retries().retriesAfterTimeout() && mayRepeat() -> retry(failure);
             default -> new Report.Failed(id, failure, OptionalLong.empty());
         };
     }
 
-    private boolean isRetriedAfterTimeout() {
+    /// The report of a run that its [ProgressWatch] stops.
+    Report reportOfSilence(Failure failure) {
+        return mayRepeat() ? retry(failure) : new Report.Failed(run.runId(), failure, OptionalLong.empty());
+    }
+
+    /// Whether an attempt that was cut off may be followed by another.
+    private boolean mayRepeat() {
         return run.isRepeatable()
-                && run.call().retries().retriesAfterTimeout()
                 && run.attempt() < run.call().retries().policy().attempts();
     }
 
