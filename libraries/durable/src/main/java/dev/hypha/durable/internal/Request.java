@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -61,17 +62,32 @@ import java.util.TreeSet;
     @JsonSubTypes.Type(value = Request.TriggerSchedule.class, name = "trigger-schedule"),
     @JsonSubTypes.Type(value = Request.BackfillSchedule.class, name = "backfill-schedule"),
     @JsonSubTypes.Type(value = Request.RemoveSchedule.class, name = "remove-schedule"),
-    @JsonSubTypes.Type(value = Request.ReadExport.class, name = "export")
+    @JsonSubTypes.Type(value = Request.ReadExport.class, name = "export"),
+    @JsonSubTypes.Type(value = Request.ReadOwners.class, name = "owners"),
+    @JsonSubTypes.Type(value = Request.ReadSenders.class, name = "signal-senders"),
+    @JsonSubTypes.Type(value = Request.ListSchedules.class, name = "schedule-statuses"),
+    @JsonSubTypes.Type(value = Request.TakeOver.class, name = "take-over"),
+    @JsonSubTypes.Type(value = Request.TakeOverSchedule.class, name = "take-over-schedule")
 })
 sealed interface Request<T> {
     /// Carries the request out.
     T at(Desk desk);
 
-    /// Whether it may be sent again when its answer was lost.
+    /// Whether another worker may get it when its answer was lost.
     default boolean repeatable() {
         return switch (this) {
             case Retry _, ForceRetry _, Delete _, TriggerSchedule _, RemoveSchedule _ -> false;
             default -> true;
+        };
+    }
+
+    /// Whether it would get another answer or undo a later change, if it were carried out twice. Submissions, signals
+    /// and messages are known by their ids.
+    @JsonIgnore
+    default boolean isOrder() {
+        return switch (this) {
+            case Submit _, Signal _, Send _, SendOrStart _, Ask _ -> false;
+            default -> effect() != Effect.READS;
         };
     }
 
@@ -90,6 +106,7 @@ sealed interface Request<T> {
                 Effect.JOINS;
             case Ask _, Retry _, ForceRetry _, Pause _, DefineLimit _, DefineSchedule _, Unschedule _ -> Effect.COMMITS;
             case PauseSchedule _, TriggerSchedule _, BackfillSchedule _, RemoveSchedule _ -> Effect.COMMITS;
+            case TakeOver _, TakeOverSchedule _ -> Effect.COMMITS;
             case Find _,
                     ReadEnding _,
                     Unfinished _,
@@ -103,6 +120,9 @@ sealed interface Request<T> {
                     Count _,
                     ListRules _,
                     ListPausedSchedules _,
+                    ListSchedules _,
+                    ReadOwners _,
+                    ReadSenders _,
                     StoreId _ -> Effect.READS;
         };
     }
@@ -176,7 +196,7 @@ sealed interface Request<T> {
     record ListCalls(CallQuery query) implements Request<DurableOperator.Page> {
         @Override
         public DurableOperator.Page at(Desk desk) {
-            return new Inspector(desk).list(query);
+            return new Listing(desk).page(query);
         }
     }
 
@@ -192,7 +212,7 @@ sealed interface Request<T> {
     record ListRules() implements Request<Rules> {
         @Override
         public Rules at(Desk desk) {
-            return new Inspector(desk).rules();
+            return new ScheduleDesk(desk).rules();
         }
     }
 
@@ -255,7 +275,7 @@ sealed interface Request<T> {
     record DefineSchedule(String name, Cron cron, EncodedCall call) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            desk.schedule(name, cron, call);
+            new ScheduleDesk(desk).define(name, cron, call);
             return true;
         }
     }
@@ -263,7 +283,7 @@ sealed interface Request<T> {
     record Unschedule(String name) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            return desk.unschedule(name);
+            return new ScheduleDesk(desk).unschedule(name);
         }
     }
 
@@ -374,6 +394,49 @@ sealed interface Request<T> {
         @Override
         public Boolean at(Desk desk) {
             new ScheduleDesk(desk).remove(name);
+            return true;
+        }
+    }
+
+    record Identities(Map<String, String> uris) {}
+
+    record ReadOwners(List<String> ids) implements Request<Identities> {
+        static final int IDS_MAX = 1_000;
+
+        @Override
+        public Identities at(Desk desk) {
+            return new Identities(new Listing(desk).owners(ids));
+        }
+    }
+
+    record ReadSenders(String id) implements Request<Identities> {
+        @Override
+        public Identities at(Desk desk) {
+            return new Identities(new Inspector(desk).signalSenders(id));
+        }
+    }
+
+    record ScheduleStatuses(List<DurableOperator.ScheduleStatus> schedules) {}
+
+    record ListSchedules() implements Request<ScheduleStatuses> {
+        @Override
+        public ScheduleStatuses at(Desk desk) {
+            return new ScheduleStatuses(new ScheduleDesk(desk).statuses());
+        }
+    }
+
+    record TakeOver(String id) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            desk.takeOver(desk.row(id));
+            return true;
+        }
+    }
+
+    record TakeOverSchedule(String name) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            new ScheduleDesk(desk).takeOver(name);
             return true;
         }
     }
