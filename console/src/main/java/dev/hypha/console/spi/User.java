@@ -1,6 +1,7 @@
 package dev.hypha.console.spi;
 
 import dev.hypha.NodeId;
+import dev.hypha.security.AccessDetails;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 
@@ -23,6 +24,16 @@ public interface User {
     /// @param function the function concerned, or [dev.hypha.security.Access#SOME_FUNCTION]
     /// @throws ApiException if not; the message names the rule
     void require(Permission permission, String function);
+
+    /// Checks that the user has a permission for someone's work, a signal or a step on at least one node.
+    ///
+    /// @param permission the permission
+    /// @param function the function concerned, or [dev.hypha.security.Access#SOME_FUNCTION]
+    /// @param details what the further fields of rules are compared with
+    /// @throws ApiException if not; the message names the rule
+    default void require(Permission permission, String function, AccessDetails details) {
+        require(permission, function);
+    }
 
     /// Checks that the user has a permission on a node.
     ///

@@ -7,6 +7,7 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.User;
 import dev.hypha.security.Access;
+import dev.hypha.security.AccessDetails;
 import dev.hypha.security.Authorizer;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
@@ -56,22 +57,37 @@ public final class PolicyUser implements User {
 
     @Override
     public void require(Permission permission, String function) {
+        require(permission, function, AccessDetails.NONE);
+    }
+
+    @Override
+    public void require(Permission permission, String function, AccessDetails details) {
         if (labels.keySet().stream()
-                .noneMatch(node ->
-                        policy.decide(access(permission, function, node)).allowed())) {
-            require(permission, function, labels.keySet().stream().findFirst().orElse(console));
+                .noneMatch(node -> policy.decide(access(permission, function, node), details)
+                        .allowed())) {
+            require(
+                    access(
+                            permission,
+                            function,
+                            labels.keySet().stream().findFirst().orElse(console)),
+                    details);
         }
     }
 
     @Override
     public void require(Permission permission, String function, NodeId node) {
-        Access access = access(permission, function, node);
-        Authorizer.Decision decision = policy.decide(access);
+        require(access(permission, function, node), AccessDetails.NONE);
+    }
+
+    private void require(Access access, AccessDetails details) {
+        Authorizer.Decision decision = policy.decide(access, details);
         if (!decision.allowed()) {
-            throw ApiException.Kind.DENIED.because(identity + " may not " + access.wish() + ", " + decision.because()
-                    + (decision.rule().isEmpty()
-                            ? granted() + "; add a rule with the permission " + permission.text()
-                            : ""));
+            throw ApiException.Kind.DENIED.because(
+                    identity + " may not " + details.wish(access) + ", " + decision.because()
+                            + (decision.rule().isEmpty()
+                                    ? granted() + "; add a rule with the permission "
+                                            + access.permission().text()
+                                    : ""));
         }
     }
 

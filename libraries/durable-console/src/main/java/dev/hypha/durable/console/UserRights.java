@@ -41,7 +41,7 @@ record UserRights(User user, String function, AccessDetails details) {
     }
 
     void require(Permission permission) {
-        user.require(permission, function);
+        user.require(permission, function, details);
     }
 
     boolean maySee() {

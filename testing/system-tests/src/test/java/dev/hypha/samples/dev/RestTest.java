@@ -470,6 +470,7 @@ class RestTest {
                 .contains("invoice"));
         curl.expect(404, "GET", "/durable/call?id=refund/14");
         curl.post("/durable/pause", "-d", "{\"function\": \"*\"}");
+        curl.post("/durable/take-over", "-d", failed);
         curl.post("/durable/retry", "-d", failed);
         assertEquals("[\"*\"]", curl.get("/durable").get("paused").toString());
         curl.expect(409, "POST", "/durable/delete", "-d", failed);
@@ -518,6 +519,7 @@ class RestTest {
         curl.await(
                 "/durable/calls?state=succeeded&prefix=hypha:schedule/leap/",
                 it -> it.get("calls").size() == 3);
+        curl.post("/durable/schedule/take-over", "-d", leap);
         curl.post("/durable/schedule/remove", "-d", leap);
         assertEquals(0, curl.get("/durable").get("schedules").size());
     }

@@ -186,7 +186,7 @@ final class Recorder {
                     function,
                     rootOf(store, claim),
                     it.failure().code(),
-                    it.failure().message(),
+                    NodeLog.oneLine(it.failure().message()),
                     it.failure() instanceof Failure.Threw threw
                                     && threw.thrown().isOrWasCausedBy("java.sql.SQLTransientConnectionException")
                             ? "If more calls run than the pool serves, set durable.fit-to-pool. "

@@ -179,6 +179,16 @@ public final class Run implements StoredRun {
     }
 
     @Override
+    public Optional<Identity> submitter() {
+        return callers().isEmpty() ? claim.ownership().owner().worker().map(Identity::new) : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> workflow() {
+        return claim.ownership().workflow();
+    }
+
+    @Override
     public int attempt() {
         return claim.attempt();
     }

@@ -91,7 +91,7 @@ final class RunWarnings {
                 claim.id(),
                 claim.call().kind().function(),
                 signal,
-                doubt);
+                NodeLog.oneLine(doubt));
     }
 
     void addedInPast(Claim claim, History.Operation added, History.Operation newest) {
@@ -166,7 +166,7 @@ final class RunWarnings {
     }
 
     void refused(DurableException refusal) {
-        LOG.warn("{}", refusal.getMessage());
+        LOG.warn("{}", NodeLog.oneLine(String.valueOf(refusal.getMessage())));
     }
 
     void slotsAreStuck(Set<String> functions, Duration time) {

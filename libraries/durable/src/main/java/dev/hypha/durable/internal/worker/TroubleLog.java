@@ -28,7 +28,7 @@ final class TroubleLog {
         if (!logged || now - loggedNanos > PAUSE_NANOS) {
             logged = true;
             loggedNanos = now;
-            LOG.warn("{}", problem);
+            LOG.warn("{}", NodeLog.oneLine(problem));
         }
     }
 
