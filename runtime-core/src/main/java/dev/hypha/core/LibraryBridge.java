@@ -124,12 +124,21 @@ final class LibraryBridge implements NodeBridge {
 
     @Override
     public <R> JoinHandle<R> spawnAs(Owner owner, Call<R> call) {
+        return start(owner, call, false);
+    }
+
+    @Override
+    public void detachOwn(Call<?> call) {
+        var _ = start(Owner.UNKNOWN, call, true);
+    }
+
+    private <R> JoinHandle<R> start(Owner owner, Call<R> call, boolean detached) {
         if (parts.base().status().isClosed()) {
             throw new IllegalStateException(
                     "HYP-RUN-001 the runtime of node " + parts.base().id() + " is closed");
         }
         SpawnedCall<R> spawned = new SpawnedCall<>(
-                call, parts.dispatcher(), parts.dispatcher().open().nextNumber(), null, false);
+                call, parts.dispatcher(), parts.dispatcher().open().nextNumber(), null, detached);
         if (!owner.chain().isEmpty()) {
             spawned.extras().actFor(Callers.of(owner.chain(), owner.chain().getLast()));
         }

@@ -1,6 +1,5 @@
 package dev.hypha.stream;
 
-import dev.hypha.Call;
 import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
@@ -9,6 +8,7 @@ import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.JobRequest;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.MasterTask;
@@ -31,33 +31,35 @@ final class StreamFunctions {
         return Hosted.by(TaskContext.current().runtime(), StreamKind.STREAM);
     }
 
-    /// Starts a call that outlives its caller.
-    private static void detachHere(Call<?> call) {
-        TaskContext task = TaskContext.current();
-        task.runtime().detach(call.on(Placement.onNode(task.node())));
+    private static JobRequest request() {
+        return JobRequest.current(StreamKind.STREAM);
     }
 
     @DistributedFunction(name = "dev.hypha.stream.start-master", idempotent = true)
     static void startMaster(String settings) {
         if (!here().isLeading()) {
             StoreSettings store = Messages.read(settings, StoreSettings.class);
+            request().admitMaster(store);
             CheckpointStores.open(store.store(), store.options()).close(); // so that the caller sees a failure
-            detachHere(StreamFunctionsCalls.lead(settings));
+            request().detachAsNode(StreamFunctionsCalls.lead(settings));
         }
     }
 
     @DistributedFunction(name = "dev.hypha.stream.lead")
     static void lead(String settings) throws InterruptedException {
+        request().requireNode("lead");
         MasterTask.lead(TaskContext.current(), StreamKind.STREAM, Messages.read(settings, StoreSettings.class));
     }
 
     @DistributedFunction(name = "dev.hypha.stream.invite", idempotent = true)
     static void invite(String settings) {
-        detachHere(StreamFunctionsCalls.attend(settings));
+        request().requireNode("invite");
+        request().detachAsNode(StreamFunctionsCalls.attend(settings));
     }
 
     @DistributedFunction(name = "dev.hypha.stream.attend")
     static void attend(String settings) throws InterruptedException {
+        request().requireNode("attend");
         NodeHeartbeat.attend(TaskContext.current(), StreamKind.STREAM, Messages.read(settings, StoreSettings.class));
     }
 
@@ -74,11 +76,16 @@ final class StreamFunctions {
         if (!Messages.isOfClient(Messages.read(request, MasterRequest.class))) {
             throw new IllegalArgumentException("only nodes send this request, by dev.hypha.stream.coordinate");
         }
-        return coordinate(request);
+        return answer(request);
     }
 
     @DistributedFunction(name = "dev.hypha.stream.coordinate", idempotent = true)
     static String coordinate(String request) {
+        request().requireNode("coordinate");
+        return answer(request);
+    }
+
+    private static String answer(String request) {
         return Messages.write(
                 MasterTask.ask(TaskContext.current(), StreamKind.STREAM, Messages.read(request, MasterRequest.class)));
     }
@@ -124,11 +131,14 @@ final class StreamFunctions {
 
     @DistributedFunction(name = "dev.hypha.stream.start-driver")
     static void startDriver(DriverId driver, String plan) {
-        detachHere(StreamFunctionsCalls.drive(driver, plan));
+        request().requireNode("start-driver");
+        TaskContext task = TaskContext.current();
+        task.runtime().detach(StreamFunctionsCalls.drive(driver, plan).on(Placement.onNode(task.node())));
     }
 
     @DistributedFunction(name = "dev.hypha.stream.drive")
     static void drive(DriverId driver, String plan) throws InterruptedException {
+        request().requireNode("drive");
         StreamPlan read = Messages.read(plan, StreamPlan.class);
         try (OpenJob open = OpenJob.of(read)) {
             new DriverTask(TaskContext.current(), StreamKind.STREAM, driver, read)
@@ -138,11 +148,13 @@ final class StreamFunctions {
 
     @DistributedFunction(name = "dev.hypha.stream.order", idempotent = true)
     static void order(DriverId driver, DriverOrder order) {
+        request().requireNode("order");
         here().driver(driver).ifPresent(link -> link.take(order));
     }
 
     @DistributedFunction(name = "dev.hypha.stream.work")
     static void work(String plan, String start) throws InterruptedException {
+        request().requireNode("work");
         try (OpenJob open = OpenJob.of(Messages.read(plan, StreamPlan.class))) {
             WorkerTask.run(TaskContext.current(), open.spec.name, open, Messages.read(start, WorkerTask.Start.class));
         }

@@ -40,6 +40,11 @@ final class StreamKind implements JobKind {
     }
 
     @Override
+    public String noun() {
+        return "stream";
+    }
+
+    @Override
     public JobKind.Question<?> ask(MasterRequest request) {
         if (request instanceof MasterRequest.Who) {
             return new JobKind.Question<>(

@@ -26,6 +26,9 @@ public final class JobException extends RuntimeException {
         }
     }
 
+    /// What the reason of a refusal by the policy begins with.
+    private static final String DENIAL = "HYP-AUTH-001 ";
+
     private final Kind kind;
     private final transient @Nullable Failure failure;
 
@@ -42,6 +45,24 @@ public final class JobException extends RuntimeException {
         super(kind.code + " " + message);
         this.kind = kind;
         this.failure = failure.orElse(null);
+    }
+
+    /// A refusal by the policy. It has the code of [Kind#JOB] too, which clients of all releases know.
+    static JobException denied(String why) {
+        return new JobException(Kind.JOB, DENIAL + why);
+    }
+
+    /// The refusal by the policy that a function has thrown, if that is why its call has failed.
+    public static Optional<JobException> denialIn(Failure failure) {
+        return failure instanceof Failure.Threw threw
+                ? Optional.of(received(threw.message())).filter(JobException::isDenial)
+                : Optional.empty();
+    }
+
+    /// Whether a failure, or its cause, is a refusal by the policy.
+    public static boolean isDenial(Throwable failure) {
+        return (failure instanceof JobException ? failure : failure.getCause()) instanceof JobException it
+                && it.reason().startsWith(DENIAL);
     }
 
     /// Restores the refusal of another node, which sends only the message. Its code tells the kind.

@@ -24,6 +24,14 @@ public interface JobKind {
     /// without an end do not take the slots of the others, and a master of an older release never sees a new kind.
     String name();
 
+    /// What messages call a job of this kind, such as `graph job`.
+    String noun();
+
+    /// The full name of one of the kind's functions, such as `serve`.
+    default String function(String last) {
+        return "dev.hypha." + name() + "." + last;
+    }
+
     /// Sends a request to a master.
     Question<?> ask(MasterRequest request);
 

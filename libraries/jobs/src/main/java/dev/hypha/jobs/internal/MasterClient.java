@@ -239,10 +239,10 @@ public final class MasterClient {
     public void start(StoreSettings settings, Duration patience) throws InterruptedException {
         if (runtime.spawn(kind.startMaster(settings).within(patience)).outcome() instanceof Outcome.Failed<?> failed) {
             if (failed.failure() instanceof Failure.Threw threw) {
-                throw new JobException(
+                throw JobException.denialIn(threw).orElseGet(() -> new JobException(
                         Kind.MASTER,
                         "no master can be started with " + settings.text() + ": " + threw.message(),
-                        Optional.of(threw));
+                        Optional.of(threw)));
             }
             if (failed.failure() instanceof Failure.Denied || failed.failure() instanceof Failure.Incompatible) {
                 throw refused(failed.failure());

@@ -50,7 +50,12 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
         @Override
         public String name() {
             return "graph";
-        }
+    }
+
+    @Override
+    public String noun() {
+        return "plain job";
+    }
 
         @Override
         public Question<?> ask(MasterRequest request) {

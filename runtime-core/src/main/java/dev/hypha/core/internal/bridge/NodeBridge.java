@@ -97,6 +97,9 @@ public interface NodeBridge {
     /// Spawns a call of stored work. It needs the rights of the work's owner too, and is otherwise like [#spawnOwn].
     <R> JoinHandle<R> spawnAs(Owner owner, Call<R> call);
 
+    /// Like [#spawnOwn], for a call whose outcome nobody reads. A failure is logged.
+    void detachOwn(Call<?> call);
+
     /// Runs calls that a library has stored.
     CallHost calls();
 

@@ -64,6 +64,7 @@ public final class EngineFunctions {
     /// @param spec the job
     @DistributedFunction(name = "dev.hypha.graph.drive")
     static void drive(DriverId driver, JobSpec spec) throws InterruptedException {
+        JobFunctions.request().requireNode("drive");
         TaskContext task = TaskContext.current();
         Hosted here = Hosted.by(task.runtime(), GraphKind.GRAPH);
         JobMetrics metrics = JobMetrics.of(task.runtime(), spec.name());
@@ -143,6 +144,7 @@ public final class EngineFunctions {
     /// @throws CheckpointException if the store is unavailable
     @DistributedFunction(name = "dev.hypha.graph.work")
     static Report work(JobSpec spec, WorkerStart start) throws InterruptedException {
+        JobFunctions.request().requireNode("work");
         TaskContext task = TaskContext.current();
         String who = "worker " + start.worker() + " of " + start.job();
         try (var _ = leaveOnDrain(task, spec)) {

@@ -35,6 +35,11 @@ public final class GraphKind implements JobKind {
     }
 
     @Override
+    public String noun() {
+        return "graph job";
+    }
+
+    @Override
     public Question<?> ask(MasterRequest request) {
         Call<GraphAnswer> call = switch (GraphRequest.of(request)) {
             case GraphRequest.OfClient it -> JobFunctionsCalls.serve(GraphRequest.PROTOCOL, it);

@@ -1,6 +1,5 @@
 package dev.hypha.graph.internal.cluster;
 
-import dev.hypha.Call;
 import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
@@ -12,6 +11,7 @@ import dev.hypha.graph.MasterSettings;
 import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.JobRequest;
 import dev.hypha.jobs.internal.MasterTask;
 import dev.hypha.jobs.internal.NodeHeartbeat;
 import org.slf4j.Logger;
@@ -29,6 +29,7 @@ public final class JobFunctions {
     /// @param settings the store for records of jobs
     @DistributedFunction(name = "dev.hypha.graph.lead")
     static void lead(MasterSettings settings) throws InterruptedException {
+        request().requireNode("lead");
         MasterTask.lead(TaskContext.current(), GraphKind.GRAPH, GraphPlan.settings(settings));
     }
 
@@ -42,13 +43,14 @@ public final class JobFunctions {
         if (Hosted.by(task.runtime(), GraphKind.GRAPH).isLeading()) {
             return;
         }
+        request().admitMaster(GraphPlan.settings(settings));
         try {
             CheckpointStores.open(settings.store(), settings.options()).close();
         } catch (CheckpointException e) {
             LOG.warn("node {} cannot lead graph jobs: {}", task.node(), e.getMessage());
             throw e;
         }
-        detachHere(JobFunctionsCalls.lead(settings));
+        request().detachAsNode(JobFunctionsCalls.lead(settings));
     }
 
     /// Makes this node register with the master.
@@ -56,7 +58,8 @@ public final class JobFunctions {
     /// @param settings the settings with which the node would start a new master
     @DistributedFunction(name = "dev.hypha.graph.invite", idempotent = true)
     static void invite(MasterSettings settings) {
-        detachHere(JobFunctionsCalls.attend(settings));
+        request().requireNode("invite");
+        request().detachAsNode(JobFunctionsCalls.attend(settings));
     }
 
     /// Starts a driver on this node.
@@ -65,12 +68,13 @@ public final class JobFunctions {
     /// @param spec the job
     @DistributedFunction(name = "dev.hypha.graph.start-driver")
     static void startDriver(DriverId driver, JobSpec spec) {
-        detachHere(EngineFunctionsCalls.drive(driver, spec));
+        request().requireNode("start-driver");
+        TaskContext task = TaskContext.current();
+        task.runtime().detach(EngineFunctionsCalls.drive(driver, spec).on(Placement.onNode(task.node())));
     }
 
-    private static void detachHere(Call<?> call) {
-        TaskContext task = TaskContext.current();
-        task.runtime().detach(call.on(Placement.onNode(task.node())));
+    static JobRequest request() {
+        return JobRequest.current(GraphKind.GRAPH);
     }
 
     /// Answers requests of clients, if this node's master leads.
@@ -82,6 +86,7 @@ public final class JobFunctions {
     /// Answers requests of nodes, if this node's master leads.
     @DistributedFunction(name = "dev.hypha.graph.coordinate", idempotent = true)
     static GraphAnswer coordinate(int protocol, GraphRequest.OfNode request) {
+        request().requireNode("coordinate");
         return answer(protocol, request);
     }
 
@@ -103,6 +108,7 @@ public final class JobFunctions {
     /// @param settings the settings with which the node starts a new master, if the current one no longer answers
     @DistributedFunction(name = "dev.hypha.graph.attend")
     static void attend(MasterSettings settings) throws InterruptedException {
+        request().requireNode("attend");
         NodeHeartbeat.attend(TaskContext.current(), GraphKind.GRAPH, GraphPlan.settings(settings));
     }
 
@@ -112,6 +118,7 @@ public final class JobFunctions {
     /// @param order the order
     @DistributedFunction(name = "dev.hypha.graph.order", idempotent = true)
     static void order(DriverId driver, DriverOrder order) {
+        request().requireNode("order");
         Hosted.by(TaskContext.current().runtime(), GraphKind.GRAPH)
                 .driver(driver)
                 .ifPresent(link -> link.take(order));
