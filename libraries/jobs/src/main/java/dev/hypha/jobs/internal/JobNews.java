@@ -10,4 +10,9 @@ public interface JobNews {
 
     /// The node of each worker; empty while the driver has no slots.
     List<NodeId> workers();
+
+    /// Whether the job has stored its current state since this driver began, so that losing the driver costs little.
+    default boolean hasProgressed() {
+        return false;
+    }
 }

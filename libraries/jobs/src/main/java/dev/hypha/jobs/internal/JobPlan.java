@@ -6,7 +6,7 @@ public interface JobPlan {
     String name();
 
     /// Whether the job may run for ever. Then its name identifies it: a second submission replaces its plan, and its
-    /// checkpoints outlive its record. Only drivers that it loses in quick succession count towards the limit.
+    /// checkpoints outlive its record. Only drivers that it loses without progress count towards the limit.
     default boolean isEndless() {
         return false;
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 /// @param plan the job
 /// @param state the job's state
 /// @param attempt the number of its current driver, 0 for none yet; no two drivers of a job have the same number
-/// @param attemptsBefore the number of drivers that it had when it was last resumed after an end; those do not count
-///     towards the limit
+/// @param attemptsBefore the number of drivers that it had when it last made progress, or was resumed after an end;
+///     those do not count towards the limit
 /// @param submitted when it was submitted
 /// @param end the job's outcome, if it has ended
 public record JobRecord(
@@ -43,12 +43,12 @@ public record JobRecord(
         return new JobRecord(id, changed, state, attempt, attemptsBefore, submitted, end).again();
     }
 
-    /// The record of a job whose current driver works well, so that earlier ones no longer count.
+    /// The record of a job whose current driver works well, so that it and earlier ones do not count.
     JobRecord steady() {
-        return new JobRecord(id, plan, state, attempt, attempt - 1, submitted, end);
+        return new JobRecord(id, plan, state, attempt, attempt, submitted, end);
     }
 
-    /// The number of drivers since the job was submitted or resumed.
+    /// The number of drivers that count towards the limit.
     int attempts() {
         return attempt - attemptsBefore;
     }

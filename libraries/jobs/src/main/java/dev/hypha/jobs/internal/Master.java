@@ -29,7 +29,7 @@ final class Master {
     /// The maximum number of drivers of a job, since it was submitted, or resumed after an end.
     static final int ATTEMPTS_MAX = 20;
 
-    /// How long the driver of an endless job must last until earlier drivers no longer count.
+    /// How long the driver of an endless job must last to count as progress, if it reports none.
     static final Duration STEADY = Duration.ofMinutes(1);
 
     /// How long a master without the records of its predecessor waits for the reports of running drivers.
@@ -342,8 +342,8 @@ final class Master {
         job.heard = now;
         job.news = report.news();
         if (job.record.plan().isEndless()
-                && job.record.attempts() > 1
-                && job.driven.plus(STEADY).isBefore(now)) {
+                && job.record.attempts() > 0
+                && (report.news().hasProgressed() || job.driven.plus(STEADY).isBefore(now))) {
             job.record = job.record.steady();
             effects.add(new MasterEffect.Save(job.record));
         }

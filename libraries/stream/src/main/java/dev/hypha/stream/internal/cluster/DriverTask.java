@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.cluster;
 
 import dev.hypha.Call;
+import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.TaskContext;
 import dev.hypha.jobs.internal.DrainWatch;
@@ -18,7 +19,9 @@ import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.worker.ExecutionFailure;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -35,6 +38,7 @@ public final class DriverTask {
     private final StreamPlan plan;
     private final Hosted here;
     private final DriverLink master;
+    private final Instant begun = Instant.now();
     private volatile Supplier<StreamProgress> progress =
             () -> StreamProgress.of(StreamProgress.Phase.STARTING, "The driver is opening the checkpoint store.");
 
@@ -43,7 +47,13 @@ public final class DriverTask {
         this.plan = plan;
         this.here = Hosted.by(task.runtime(), kind);
         this.master = new DriverLink(
-                id, plan, task, kind, workers -> new StreamPlan.News(task.node(), workers, progress.get()));
+                id, plan, task, kind, this::news);
+    }
+
+    /// A job without new input makes no checkpoints, but confirms its last one.
+    private StreamPlan.News news(List<NodeId> workers) {
+        StreamProgress now = progress.get();
+        return new StreamPlan.News(task.node(), workers, now, now.checkpointAt().filter(begun::isBefore).isPresent());
     }
 
     /// Drives the job until it ends, or another driver has it.

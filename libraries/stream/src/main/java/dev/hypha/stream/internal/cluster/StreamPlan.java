@@ -23,7 +23,7 @@ public record StreamPlan(
     public record Checked(StreamPreview preview, StoreSettings store) {}
 
     /// A driver's report.
-    public record News(NodeId driver, List<NodeId> workers, StreamProgress progress) implements JobNews {}
+    public record News(NodeId driver, List<NodeId> workers, StreamProgress progress, boolean hasProgressed) implements JobNews {}
 
     /// How a job has ended.
     public record Ending(JobState how, String failure, StreamProgress progress) implements JobEnding {}
