@@ -147,6 +147,11 @@ final class LibraryBridge implements NodeBridge {
     }
 
     @Override
+    public DistributedRuntime runtimeFor(Owner owner) {
+        return owner.chain().isEmpty() ? runtime() : new OwnersRuntime(parts, owner);
+    }
+
+    @Override
     public void slowStart(boolean enabled) {
         parts.executions().queue().change((queue, _) -> queue.limits.slowStart(enabled));
     }

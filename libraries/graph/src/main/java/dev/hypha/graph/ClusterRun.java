@@ -3,6 +3,7 @@ package dev.hypha.graph;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.jobs.internal.JobException;
 import dev.hypha.spi.StableHash;
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.NodeFolder;
@@ -92,7 +93,7 @@ public final class ClusterRun {
                 throw new IOException(e.getMessage(), e);
             }
             // Without the folder, another run for the same key has finished first.
-            boolean mayPass = e.kind() == GraphException.Kind.JOB || !Files.exists(own);
+            boolean mayPass = (e.kind() == GraphException.Kind.JOB && !JobException.isDenial(e)) || !Files.exists(own);
             delete(own);
             if (mayPass) {
                 throw new IOException(e.getMessage(), e);

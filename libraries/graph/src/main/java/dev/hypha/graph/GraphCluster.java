@@ -125,8 +125,17 @@ public final class GraphCluster {
     /// @return the jobs in the order of their submission; empty if there is no master, and no node is starting one
     /// @throws InterruptedException if interrupted while waiting for the master
     public static List<JobStatus> jobs(DistributedRuntime runtime) throws InterruptedException {
+        return jobsWithOwners(runtime).stream().map(OwnedJob::status).toList();
+    }
+
+    /// As [#jobs], with the owner of each. Both have only the jobs that the policy lets the caller see.
+    ///
+    /// @param runtime the runtime of a node or a client
+    /// @return the jobs in the order of their submission
+    /// @throws InterruptedException if interrupted while waiting for the master
+    public static List<OwnedJob> jobsWithOwners(DistributedRuntime runtime) throws InterruptedException {
         GraphMaster master = new GraphMaster(runtime, PATIENCE);
-        return master.isExpected() ? master.jobs(new MasterRequest.Jobs("")) : List.of();
+        return master.isExpected() ? master.jobsWithOwners(new MasterRequest.Jobs("")) : List.of();
     }
 
     /// The nodes that can run workers, and how many each of them runs.

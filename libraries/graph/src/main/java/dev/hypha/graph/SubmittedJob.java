@@ -4,6 +4,7 @@ import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.internal.Failures;
 import dev.hypha.graph.internal.cluster.GraphMaster;
 import dev.hypha.jobs.internal.JobChange;
+import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterRequest;
 import java.time.Duration;
@@ -41,17 +42,39 @@ public final class SubmittedJob {
     /// @throws GraphException if no master answers
     /// @throws InterruptedException if interrupted while waiting
     public JobStatus status() throws InterruptedException {
+        return statusWithOwner().status();
+    }
+
+    /// The job's status and owner.
+    ///
+    /// @return the latest status
+    /// @throws GraphException if no master answers
+    /// @throws InterruptedException if interrupted while waiting
+    public OwnedJob statusWithOwner() throws InterruptedException {
         long begun = System.nanoTime();
         while (true) {
             try {
-                return ask(new MasterRequest.Jobs(id));
+                return master.jobsWithOwners(new MasterRequest.Jobs(id)).getFirst();
             } catch (GraphException e) {
-                if (e.kind() != Kind.JOB || System.nanoTime() - begun > LEARNING.toNanos()) {
+                if (!mayBeUnknown(e) || System.nanoTime() - begun > LEARNING.toNanos()) {
                     throw e;
                 }
             }
             Thread.sleep(PAUSE);
         }
+    }
+
+    private static boolean mayBeUnknown(GraphException refusal) {
+        return refusal.kind() == Kind.JOB && !JobException.isDenial(refusal);
+    }
+
+    /// Makes the caller the owner. The job is not interrupted.
+    ///
+    /// @return the job's status
+    /// @throws GraphException if the policy refuses it, or no master answers
+    /// @throws InterruptedException if interrupted while waiting
+    public OwnedJob takeOver() throws InterruptedException {
+        return master.jobsWithOwners(new MasterRequest.TakeOver(id)).getFirst();
     }
 
     private JobStatus ask(MasterRequest request) throws InterruptedException {
@@ -63,7 +86,7 @@ public final class SubmittedJob {
         try {
             return ask(request);
         } catch (GraphException e) {
-            if (e.kind() != Kind.JOB) {
+            if (!mayBeUnknown(e)) {
                 throw e;
             }
             status(); // the master may not know the job yet

@@ -5,7 +5,9 @@ import dev.hypha.TaskContext;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.CheckpointStores;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.spi.internal.ObjectStoreException;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import dev.hypha.stream.internal.plan.Job;
@@ -27,10 +29,15 @@ final class OpenJob implements Supplier<Job>, AutoCloseable {
     }
 
     static OpenJob of(StreamPlan plan) {
+        return of(plan, Owner.UNKNOWN);
+    }
+
+    /// @param owner on whose behalf its steps and sinks call functions
+    static OpenJob of(StreamPlan plan, Owner owner) {
         return new OpenJob(
                 StreamSpec.parse(plan.spec()),
                 plan.submission(),
-                Optional.of(TaskContext.current().runtime()));
+                Optional.of(NodeBridge.of(TaskContext.current().runtime()).runtimeFor(owner)));
     }
 
     /// Checks the job, and opens its store.

@@ -101,8 +101,13 @@ public final class StreamCluster {
 
     /// All stream jobs, in the order of their submission. Empty if the cluster has never had one.
     public static List<StreamStatus> jobs(DistributedRuntime runtime) throws InterruptedException {
+        return jobsWithOwners(runtime).stream().map(OwnedStream::status).toList();
+    }
+
+    /// As [#jobs], with the owner of each. Both have only the jobs that the policy lets the caller see.
+    public static List<OwnedStream> jobsWithOwners(DistributedRuntime runtime) throws InterruptedException {
         return ifLed(runtime, new MasterRequest.Jobs("")).orElse(null) instanceof MasterAnswer.Jobs(List<JobView> jobs)
-                ? jobs.stream().map(StreamStatus::of).toList()
+                ? jobs.stream().map(OwnedStream::of).toList()
                 : List.of();
     }
 
@@ -111,14 +116,29 @@ public final class StreamCluster {
     public interface Listing {
         /// All stream jobs. Throws a [StreamException] if no master answers.
         List<StreamStatus> jobs() throws InterruptedException;
+
+        /// The same with the owner of each, as far as this listing knows it.
+        default List<OwnedStream> jobsWithOwners() throws InterruptedException {
+            return jobs().stream().map(job -> new OwnedStream(job, "")).toList();
+        }
     }
 
     /// A listing for a caller that polls.
     public static Listing listing(DistributedRuntime runtime) {
         MasterClient master = new MasterClient(runtime, StreamKind.STREAM);
-        return () -> ask(() -> master.jobs(new MasterRequest.Jobs(""), PATIENCE)).stream()
-                .map(StreamStatus::of)
-                .toList();
+        return new Listing() {
+            @Override
+            public List<StreamStatus> jobs() throws InterruptedException {
+                return jobsWithOwners().stream().map(OwnedStream::status).toList();
+            }
+
+            @Override
+            public List<OwnedStream> jobsWithOwners() throws InterruptedException {
+                return ask(() -> master.jobs(new MasterRequest.Jobs(""), PATIENCE)).stream()
+                        .map(OwnedStream::of)
+                        .toList();
+            }
+        };
     }
 
     /// A node that can run workers of streams.
@@ -178,6 +198,9 @@ public final class StreamCluster {
         } catch (JobException e) {
             throw new StreamException(StreamException.Kind.REQUEST, e.reason(), e);
         } catch (CallFailedException e) {
+            JobException.denialIn(e.failure()).ifPresent(denial -> {
+                throw new StreamException(StreamException.Kind.REQUEST, denial.reason(), denial);
+            });
             String message = e.failure().message();
             int own = message.indexOf("HYP-STREAM-");
             throw own < 0

@@ -8,12 +8,14 @@ import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.JobRequest;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.MasterTask;
 import dev.hypha.jobs.internal.NodeHeartbeat;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.stream.internal.cluster.DriverTask;
 import dev.hypha.stream.internal.cluster.Messages;
 import dev.hypha.stream.internal.cluster.StreamPlan;
@@ -33,6 +35,11 @@ final class StreamFunctions {
 
     private static JobRequest request() {
         return JobRequest.current(StreamKind.STREAM);
+    }
+
+    /// The current call, with the user that its message names.
+    private static JobRequest requestOf(String message) {
+        return request().behind(Messages.onBehalfOf(message).stream().findFirst());
     }
 
     @DistributedFunction(name = "dev.hypha.stream.start-master", idempotent = true)
@@ -67,7 +74,7 @@ final class StreamFunctions {
     @DistributedFunction(name = "dev.hypha.stream.serve", idempotent = true)
     static String serve(String request) {
         if (request.isEmpty()) { // asks who leads; without JSON, whose classes would slow commands that have no streams
-            MasterAnswer answer = MasterTask.ask(TaskContext.current(), StreamKind.STREAM, new MasterRequest.Who());
+            MasterAnswer answer = MasterTask.ask(request(), new MasterRequest.Who());
             return answer instanceof MasterAnswer.Elsewhere none
                             && none.attends().isEmpty()
                     ? ""
@@ -87,7 +94,7 @@ final class StreamFunctions {
 
     private static String answer(String request) {
         return Messages.write(
-                MasterTask.ask(TaskContext.current(), StreamKind.STREAM, Messages.read(request, MasterRequest.class)));
+                MasterTask.ask(requestOf(request), Messages.read(request, MasterRequest.class)));
     }
 
     /// Checks a job where its classes and its store are.
@@ -101,16 +108,22 @@ final class StreamFunctions {
 
     /// Makes a savepoint, and returns the number of its checkpoint.
     @DistributedFunction(name = "dev.hypha.stream.savepoint")
-    static long savepoint(String plan, String name) {
-        try (OpenJob open = OpenJob.of(Messages.read(plan, StreamPlan.class))) {
+    static long savepoint(String plan, String name) throws InterruptedException {
+        String job = Messages.read(plan, StreamPlan.class).name();
+        JobPlan stored = requestOf(plan).admitSavepointChange(job, "savepoint", "make the savepoint '" + name + "' of");
+        try (OpenJob open = OpenJob.of((StreamPlan) stored)) {
             return Archive.ofJob(store(open), open.spec.name).saveAs(name);
         }
     }
 
     /// Deletes some savepoints in a job's store, and returns the names of the others.
     @DistributedFunction(name = "dev.hypha.stream.savepoints")
-    static List<String> savepoints(String plan, List<String> deleted) {
-        try (OpenJob open = OpenJob.of(Messages.read(plan, StreamPlan.class))) {
+    static List<String> savepoints(String plan, List<String> deleted) throws InterruptedException {
+        String job = Messages.read(plan, StreamPlan.class).name();
+        JobPlan stored = deleted.isEmpty()
+                ? requestOf(plan).admitSavepointList(job)
+                : requestOf(plan).admitSavepointChange(job, "savepoints", "delete the savepoints " + deleted + " of");
+        try (OpenJob open = OpenJob.of((StreamPlan) stored)) {
             for (String name : deleted) {
                 if (!Archive.ofSavepoint(store(open), name).deleteAll()) {
                     throw new StreamException(
@@ -142,7 +155,7 @@ final class StreamFunctions {
         StreamPlan read = Messages.read(plan, StreamPlan.class);
         try (OpenJob open = OpenJob.of(read)) {
             new DriverTask(TaskContext.current(), StreamKind.STREAM, driver, read)
-                    .run(open, start -> StreamFunctionsCalls.work(plan, start));
+                    .run(open, (owner, start) -> StreamFunctionsCalls.work(Messages.write(read, owner.chain()), start));
         }
     }
 
@@ -155,7 +168,7 @@ final class StreamFunctions {
     @DistributedFunction(name = "dev.hypha.stream.work")
     static void work(String plan, String start) throws InterruptedException {
         request().requireNode("work");
-        try (OpenJob open = OpenJob.of(Messages.read(plan, StreamPlan.class))) {
+        try (OpenJob open = OpenJob.of(Messages.read(plan, StreamPlan.class), new Owner(Messages.onBehalfOf(plan)))) {
             WorkerTask.run(TaskContext.current(), open.spec.name, open, Messages.read(start, WorkerTask.Start.class));
         }
     }

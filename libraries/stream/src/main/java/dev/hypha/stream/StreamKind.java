@@ -12,6 +12,7 @@ import dev.hypha.jobs.internal.JobRecord;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.security.Identity;
 import dev.hypha.stream.internal.cluster.Messages;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import java.nio.ByteBuffer;
@@ -45,7 +46,7 @@ final class StreamKind implements JobKind {
     }
 
     @Override
-    public JobKind.Question<?> ask(MasterRequest request) {
+    public JobKind.Question<?> ask(MasterRequest request, Optional<Identity> user) {
         if (request instanceof MasterRequest.Who) {
             return new JobKind.Question<>(
                     StreamFunctionsCalls.serve(""),
@@ -53,7 +54,7 @@ final class StreamKind implements JobKind {
                             ? new MasterAnswer.Elsewhere(Optional.empty())
                             : Messages.read(answer, MasterAnswer.class));
         }
-        String message = Messages.write(request);
+        String message = Messages.write(request, user.stream().toList());
         return new JobKind.Question<>(
                 Messages.isOfClient(request)
                         ? StreamFunctionsCalls.serve(message)

@@ -3,6 +3,7 @@ package dev.hypha.stream;
 import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.jobs.internal.JobChange;
+import dev.hypha.jobs.internal.JobUser;
 import dev.hypha.jobs.internal.JobView;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterClient;
@@ -54,6 +55,16 @@ public final class SubmittedStream {
         return StreamStatus.of(view(new MasterRequest.Jobs(id)));
     }
 
+    /// The same, with the job's owner.
+    public OwnedStream statusWithOwner() throws InterruptedException {
+        return OwnedStream.of(view(new MasterRequest.Jobs(id)));
+    }
+
+    /// Makes the caller the owner. A job that runs continues from its last checkpoint, with the caller's rights.
+    public OwnedStream takeOver() throws InterruptedException {
+        return OwnedStream.of(view(new MasterRequest.TakeOver(id)));
+    }
+
     /// Makes the job stop reading, store its state, and publish its results. It keeps its workers.
     public StreamStatus pause() throws InterruptedException {
         return StreamStatus.of(view(new MasterRequest.Change(id, JobChange.PAUSE)));
@@ -67,6 +78,9 @@ public final class SubmittedStream {
     /// Continues a paused or ended job with a change, such as `spec -> spec.workers(3)`.
     public StreamStatus resume(UnaryOperator<StreamSpec> change) throws InterruptedException {
         StreamPlan plan = plan();
+        if (plan.equals(plan.withoutOptions())) { // the caller may only see the job, and the master says so
+            return resume();
+        }
         return StreamCluster.submitAs(runtime, change.apply(StreamSpec.parse(plan.spec())), plan.submission())
                 .resume();
     }
@@ -120,7 +134,7 @@ public final class SubmittedStream {
 
     private <T> T onNode(Function<String, Call<T>> call) throws InterruptedException {
         StreamPlan plan = plan();
-        Call<T> placed = call.apply(Messages.write(plan)).on(plan.staffing().placement());
+        Call<T> placed = call.apply(Messages.write(plan, JobUser.current().stream().toList())).on(plan.staffing().placement());
         return StreamCluster.ask(() -> runtime.spawn(placed).join());
     }
 

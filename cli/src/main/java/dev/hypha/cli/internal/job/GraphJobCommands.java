@@ -10,6 +10,7 @@ import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.graph.JobWish;
 import dev.hypha.graph.MasterSettings;
+import dev.hypha.graph.OwnedJob;
 import dev.hypha.graph.SubmittedJob;
 import dev.hypha.graph.console.JobExplanation;
 import dev.hypha.graph.internal.cluster.GraphMaster;
@@ -58,7 +59,7 @@ final class GraphJobCommands implements JobCommands {
 
     @Override
     public List<Summary> list(DistributedRuntime runtime) throws InterruptedException {
-        return GraphCluster.jobs(runtime).stream()
+        return GraphCluster.jobsWithOwners(runtime).stream()
                 .map(GraphJobCommands::summaryOf)
                 .toList();
     }
@@ -96,8 +97,9 @@ final class GraphJobCommands implements JobCommands {
         GraphCluster.startMaster(runtime, new MasterSettings(store, options));
     }
 
-    private static Summary summaryOf(JobStatus job) {
-        return new Summary(job.id(), job.name(), job.state(), job.submitted(), job.line(), GraphJobJson.of(job));
+    private static Summary summaryOf(OwnedJob owned) {
+        JobStatus job = owned.status();
+        return new Summary(job.id(), job.name(), job.state(), job.submitted(), owned.owner(), job.line(), GraphJobJson.of(job, owned.owner()));
     }
 
     private record GraphJob(JobCommands kind, SubmittedJob job) implements Job {
@@ -108,13 +110,17 @@ final class GraphJobCommands implements JobCommands {
 
         @Override
         public Summary summary() throws InterruptedException {
-            return summaryOf(job.status());
+            return summaryOf(job.statusWithOwner());
         }
 
         @Override
         public Summary printStatus(JobOutput output) throws InterruptedException {
-            JobStatus status = job.status();
+            OwnedJob owned = job.statusWithOwner();
+            JobStatus status = owned.status();
             output.field("job", status.id());
+            if (!owned.owner().isEmpty()) {
+                output.field("owner", owned.owner());
+            }
             output.field("state", DisplayText.lower(status.state()));
             output.field("progress", status.line());
             output.field("submitted", status.submitted().toString());
@@ -125,7 +131,7 @@ final class GraphJobCommands implements JobCommands {
             if (!status.state().isEnd()) {
                 job.waitsFor().ifPresent(it -> output.field("waiting", it));
             }
-            return summaryOf(status);
+            return summaryOf(owned);
         }
 
         @Override
@@ -149,7 +155,12 @@ final class GraphJobCommands implements JobCommands {
                                         + job.id() + " is a graph job");
             }
             JobStatus status = job.request(wish);
-            return new Outcome(summaryOf(status), wish.isTooLateFor(status.state()));
+            return new Outcome(summaryOf(new OwnedJob(status, summary().owner())), wish.isTooLateFor(status.state()));
+        }
+
+        @Override
+        public Summary takeOver() throws InterruptedException {
+            return summaryOf(job.takeOver());
         }
 
         @Override

@@ -12,11 +12,14 @@ import java.util.Map;
 final class GraphJobJson {
     private GraphJobJson() {}
 
-    static Map<String, Object> of(JobStatus job) {
+    static Map<String, Object> of(JobStatus job, String owner) {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("id", job.id());
         tree.put("name", job.name());
         tree.put("kind", "graph");
+        if (!owner.isEmpty()) {
+            tree.put("owner", owner);
+        }
         tree.put("state", job.state().name().toLowerCase(Locale.ROOT));
         tree.put("submitted", job.submitted().toString());
         JobStatus.News news = job.news();

@@ -54,11 +54,14 @@ interface JobCommands {
     void startMaster(DistributedRuntime runtime, String store, Map<String, String> options) throws InterruptedException;
 
     /// A job in a list.
+    ///
+    /// @param owner empty if it is unknown
     record Summary(
             String id,
             String name,
             JobStatus.State state,
             Instant submitted,
+            String owner,
             String progress,
             Map<String, Object> json) {}
 
@@ -110,6 +113,9 @@ interface JobCommands {
 
         /// Pauses, resumes or cancels the job.
         Outcome control(JobWish wish, ResumeOptions changes, JobOutput output) throws InterruptedException;
+
+        /// Makes the caller the owner.
+        Summary takeOver() throws InterruptedException;
 
         /// Empty if this kind has no savepoints.
         Optional<Savepoints> savepoints();

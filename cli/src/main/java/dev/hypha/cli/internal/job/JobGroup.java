@@ -36,6 +36,7 @@ public final class JobGroup implements CommandGroup {
                 .add("pause", _ -> control(surroundings, JobWish.PAUSE))
                 .add("resume", _ -> control(surroundings, JobWish.RESUME))
                 .add("cancel", _ -> control(surroundings, JobWish.CANCEL))
+                .add("take-over", _ -> new JobTakeOverCommand(surroundings))
                 .add("savepoint", _ -> new JobSavepointCommand(surroundings))
                 .below(new CommandLine(new Jobs()));
     }

@@ -5,6 +5,7 @@ import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.graph.JobWish;
 import dev.hypha.spi.Catalogue;
+import dev.hypha.stream.OwnedStream;
 import dev.hypha.stream.StreamCluster;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamFunctionsCatalogue;
@@ -52,7 +53,7 @@ final class StreamJobCommands implements JobCommands {
 
     @Override
     public List<Summary> list(DistributedRuntime runtime) throws InterruptedException {
-        return StreamCluster.jobs(runtime).stream()
+        return StreamCluster.jobsWithOwners(runtime).stream()
                 .map(StreamJobCommands::summaryOf)
                 .toList();
     }
@@ -90,9 +91,10 @@ final class StreamJobCommands implements JobCommands {
         StreamCluster.startMaster(runtime, store, options);
     }
 
-    private static Summary summaryOf(StreamStatus job) {
+    private static Summary summaryOf(OwnedStream owned) {
+        StreamStatus job = owned.status();
         JobStatus.State state = JobStatus.State.valueOf(job.state().name());
-        return new Summary(job.id(), job.name(), state, job.submitted(), job.line(), StreamJobJson.of(job));
+        return new Summary(job.id(), job.name(), state, job.submitted(), owned.owner(), job.line(), StreamJobJson.of(job, owned.owner()));
     }
 
     private record StreamJob(JobCommands kind, SubmittedStream job) implements Job, Savepoints {
@@ -103,13 +105,17 @@ final class StreamJobCommands implements JobCommands {
 
         @Override
         public Summary summary() throws InterruptedException {
-            return summaryOf(job.status());
+            return summaryOf(job.statusWithOwner());
         }
 
         @Override
         public Summary printStatus(JobOutput output) throws InterruptedException {
-            StreamStatus status = job.status();
+            OwnedStream owned = job.statusWithOwner();
+            StreamStatus status = owned.status();
             output.field("job", status.id());
+            if (!owned.owner().isEmpty()) {
+                output.field("owner", owned.owner());
+            }
             output.field("state", DisplayText.lower(status.state()));
             output.field("progress", StreamJobText.line(status));
             output.field("submitted", status.submitted().toString());
@@ -120,7 +126,7 @@ final class StreamJobCommands implements JobCommands {
             output.field("workers", String.join(", ", status.workers()));
             output.field("delivery", status.delivery().word());
             StreamJobText.printSteps(output.out(), status.progress().steps());
-            return summaryOf(status);
+            return summaryOf(owned);
         }
 
         @Override
@@ -151,7 +157,7 @@ final class StreamJobCommands implements JobCommands {
             if (status.failure().isPresent()) {
                 throw StreamException.of(status.failure().get(), StreamException.Kind.FAILED);
             }
-            return new Outcome(summaryOf(status), false);
+            return new Outcome(summaryOf(new OwnedStream(status, before.owner())), false);
         }
 
         /// Whether a stream has paused, or someone else has resumed it.
@@ -159,6 +165,11 @@ final class StreamJobCommands implements JobCommands {
             return status.state() == StreamStatus.State.RUNNING
                     || (status.state() == StreamStatus.State.PAUSED
                             && status.progress().phase() == StreamProgress.Phase.PAUSED);
+        }
+
+        @Override
+        public Summary takeOver() throws InterruptedException {
+            return summaryOf(job.takeOver());
         }
 
         @Override

@@ -12,11 +12,14 @@ import java.util.Map;
 final class StreamJobJson {
     private StreamJobJson() {}
 
-    static Map<String, Object> of(StreamStatus job) {
+    static Map<String, Object> of(StreamStatus job, String owner) {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("id", job.id());
         tree.put("name", job.name());
         tree.put("kind", "stream");
+        if (!owner.isEmpty()) {
+            tree.put("owner", owner);
+        }
         tree.put("state", DisplayText.lower(job.state()));
         tree.put("delivery", job.delivery().word());
         tree.put("submitted", job.submitted().toString());

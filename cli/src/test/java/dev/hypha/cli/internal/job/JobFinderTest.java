@@ -26,7 +26,7 @@ class JobFinderTest {
     private final List<String> searched = new ArrayList<>();
 
     private static Summary job(String id, JobStatus.State state, long submitted) {
-        return new Summary(id, "twin", state, Instant.ofEpochSecond(submitted), "", Map.of());
+        return new Summary(id, "twin", state, Instant.ofEpochSecond(submitted), "", "", Map.of());
     }
 
     private JobCommands kind(String name, Summary... jobs) {

@@ -6,6 +6,7 @@ import dev.hypha.graph.JobEnd;
 import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.JobResult;
 import dev.hypha.graph.JobStatus;
+import dev.hypha.graph.OwnedJob;
 import dev.hypha.security.Access;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.Catalogue;
@@ -32,7 +33,8 @@ public final class GraphTables implements TableProvider {
             int recoveries,
             Optional<Long> vertices,
             Optional<Long> edges,
-            Optional<String> failure) {}
+            Optional<String> failure,
+            Optional<String> owner) {}
 
     /// The same as that of streams: the table has the rows of both.
     record CheckpointRow(
@@ -61,12 +63,13 @@ public final class GraphTables implements TableProvider {
         return List.of(new GraphFunctionsCatalogue());
     }
 
-    private static List<JobStatus> jobs(ClusterScan scan) throws InterruptedException {
+    private static List<OwnedJob> jobs(ClusterScan scan) throws InterruptedException {
         scan.require(Permission.READ_STATE, Access.SOME_FUNCTION);
-        return GraphCluster.jobs(scan.runtime());
+        return GraphCluster.jobsWithOwners(scan.runtime());
     }
 
-    private static JobRow rowOf(JobStatus job) {
+    private static JobRow rowOf(OwnedJob owned) {
+        JobStatus job = owned.status();
         JobStatus.News news = job.news();
         Optional<JobResult> result = job.end().flatMap(JobEnd::result);
         return new JobRow(
@@ -81,11 +84,13 @@ public final class GraphTables implements TableProvider {
                 result.map(JobResult::recoveries).orElse(news.progress().recoveries()),
                 result.map(JobResult::vertices),
                 result.map(JobResult::edges),
-                job.end().map(JobEnd::failure).filter(it -> !it.isEmpty()));
+                job.end().map(JobEnd::failure).filter(it -> !it.isEmpty()),
+                Optional.of(owned.owner()).filter(it -> !it.isEmpty()));
     }
 
     private static void readCheckpoints(ClusterScan scan, Consumer<CheckpointRow> rows) throws InterruptedException {
-        for (JobStatus job : jobs(scan)) {
+        for (OwnedJob owned : jobs(scan)) {
+            JobStatus job = owned.status();
             JobProgress progress = job.news().progress();
             if (progress.checkpointed() >= 0) {
                 rows.accept(new CheckpointRow(

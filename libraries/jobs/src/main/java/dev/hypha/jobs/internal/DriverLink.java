@@ -2,6 +2,7 @@ package dev.hypha.jobs.internal;
 
 import dev.hypha.NodeId;
 import dev.hypha.TaskContext;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -33,6 +34,7 @@ public final class DriverLink implements AutoCloseable {
     private long firstLine;
     private @Nullable Consumer<DriverOrder> orders;
     private DriverOrder order = DriverOrder.GO;
+    private @Nullable Owner owner;
 
     /// The last execution that slots were requested for, and the last one that got any.
     private int asked = -1;
@@ -90,14 +92,31 @@ public final class DriverLink implements AutoCloseable {
     private Duration tell() throws InterruptedException {
         MasterRequest.Report report = await();
         try {
-            if (client.ask(report, Duration.ZERO) instanceof MasterAnswer.Noted(DriverOrder wanted)) {
+            if (client.ask(report, Duration.ZERO) instanceof MasterAnswer.Noted noted) {
                 forget(report);
-                take(wanted);
+                learn(Owner.ofUris(noted.owner()));
+                take(noted.order());
             }
         } catch (JobException e) {
             LOG.debug("no master accepts the report of the driver of {}: {}", id.job(), e.getMessage());
         }
         return PAUSE;
+    }
+
+    /// The master of an earlier release names no owner, and must not make the driver forget it.
+    private synchronized void learn(Owner named) {
+        if (owner == null || !named.chain().isEmpty()) {
+            owner = named;
+            notifyAll();
+        }
+    }
+
+    /// Waits until a master has answered the first report, and returns the job's owner.
+    public synchronized Owner awaitOwner() throws InterruptedException {
+        while (owner == null) {
+            wait();
+        }
+        return owner;
     }
 
     /// The master's last order.
@@ -118,7 +137,7 @@ public final class DriverLink implements AutoCloseable {
 
     private synchronized MasterRequest.Report report() {
         List<NodeId> nodes = asked == execution ? workers : List.of();
-        return new MasterRequest.Report(id, plan, asked, news.apply(nodes), List.copyOf(lines), firstLine, order);
+        return new MasterRequest.Report(id, plan, asked, news.apply(nodes), List.copyOf(lines), firstLine, order, owner == null ? List.of() : owner.uris());
     }
 
     private synchronized void forget(MasterRequest.Report report) {
@@ -210,8 +229,8 @@ public final class DriverLink implements AutoCloseable {
                 client.ask(last, FAREWELL);
             }
             while (client.ask(new MasterRequest.Ended(id, end), FAREWELL)
-                            instanceof MasterAnswer.Noted(DriverOrder unheardOf)
-                    && unheardOf == DriverOrder.GO) {
+                            instanceof MasterAnswer.Noted unheardOf
+                    && unheardOf.order() == DriverOrder.GO) {
                 client.ask(report(), FAREWELL);
             }
         } catch (JobException e) {

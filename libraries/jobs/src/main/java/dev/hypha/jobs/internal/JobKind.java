@@ -2,7 +2,9 @@ package dev.hypha.jobs.internal;
 
 import dev.hypha.Call;
 import dev.hypha.Placement;
+import dev.hypha.security.Identity;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// What the parts that all long jobs share need from one kind of job: the messages that its nodes exchange, and the
@@ -33,7 +35,9 @@ public interface JobKind {
     }
 
     /// Sends a request to a master.
-    Question<?> ask(MasterRequest request);
+    ///
+    /// @param user the console's user for whom it is made
+    Question<?> ask(MasterRequest request, Optional<Identity> user);
 
     /// Starts a master on a node.
     Call<?> startMaster(StoreSettings settings);

@@ -11,6 +11,21 @@ public interface JobPlan {
         return false;
     }
 
+    /// Whether another plan differs only in how the job is staffed and resumed.
+    default boolean isSameWork(JobPlan other) {
+        return equals(other);
+    }
+
+    /// Whether the job's code may call functions. Its workers then have the rights of the owner that they began with.
+    default boolean makesCalls() {
+        return false;
+    }
+
+    /// The plan for those who may only see the job: options may be secret.
+    default JobPlan withoutOptions() {
+        return this;
+    }
+
     /// The store of the job's checkpoints; [StoreSettings#IN_MEMORY] if it makes none.
     StoreSettings checkpoints();
 

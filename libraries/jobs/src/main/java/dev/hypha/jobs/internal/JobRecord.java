@@ -1,6 +1,7 @@
 package dev.hypha.jobs.internal;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// The stored state of a job, from which another master can continue.
@@ -13,6 +14,7 @@ import java.util.Optional;
 ///     those do not count towards the limit
 /// @param submitted when it was submitted
 /// @param end the job's outcome, if it has ended
+/// @param owner as [Owner#uris] has it
 public record JobRecord(
         String id,
         JobPlan plan,
@@ -20,32 +22,47 @@ public record JobRecord(
         int attempt,
         int attemptsBefore,
         Instant submitted,
-        Optional<JobEnding> end) {
+        Optional<JobEnding> end,
+        List<String> owner) {
+    /// Copies the list.
+    public JobRecord {
+        owner = owner == null ? List.of() : List.copyOf(owner); // earlier releases have none
+    }
+
+    JobRecord ownedBy(List<String> other) {
+        return new JobRecord(id, plan, state, attempt, attemptsBefore, submitted, end, other);
+    }
+
+    /// Gives up the current driver, which is told to stop when it next reports.
+    JobRecord withoutDriver() {
+        return new JobRecord(id, plan, state, attempt + 1, attemptsBefore + 1, submitted, end, owner);
+    }
+
     JobRecord in(JobState other) {
-        return new JobRecord(id, plan, other, attempt, attemptsBefore, submitted, end);
+        return new JobRecord(id, plan, other, attempt, attemptsBefore, submitted, end, owner);
     }
 
     JobRecord ended(JobEnding with) {
-        return new JobRecord(id, plan, with.how(), attempt, attemptsBefore, submitted, Optional.of(with));
+        return new JobRecord(id, plan, with.how(), attempt, attemptsBefore, submitted, Optional.of(with), owner);
     }
 
     JobRecord driven() {
-        return new JobRecord(id, plan, JobState.RUNNING, attempt + 1, attemptsBefore, submitted, Optional.empty());
+        return new JobRecord(id, plan, JobState.RUNNING, attempt + 1, attemptsBefore, submitted, Optional.empty(), owner);
     }
 
     /// Resumes the job after an end: drivers are numbered on, and earlier ones no longer count.
     JobRecord again() {
-        return new JobRecord(id, plan, JobState.RUNNING, attempt, attempt, submitted, Optional.empty());
+        return new JobRecord(id, plan, JobState.RUNNING, attempt, attempt, submitted, Optional.empty(), owner);
     }
 
     /// Resumes the job with another plan.
     JobRecord again(JobPlan changed) {
-        return new JobRecord(id, changed, state, attempt, attemptsBefore, submitted, end).again();
+        return new JobRecord(id, changed, state, attempt, attemptsBefore, submitted, end, owner).again();
     }
 
     /// The record of a job whose current driver works well, so that it and earlier ones do not count.
     JobRecord steady() {
-        return new JobRecord(id, plan, state, attempt, attempt, submitted, end);
+        return new JobRecord(id, plan, state, attempt, attempt, submitted, end, owner);
     }
 
     /// The number of drivers that count towards the limit.

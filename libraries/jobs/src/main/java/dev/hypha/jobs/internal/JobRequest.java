@@ -6,29 +6,55 @@ import dev.hypha.TaskContext;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Identity;
 import dev.hypha.security.internal.rights.Action;
+import dev.hypha.security.internal.rights.Owner;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// A call of one of the functions of jobs, on the node that runs it. It asks the node's [Gate] about [JobActions].
 /// Methods throw a [JobException] if the policy refuses.
 public final class JobRequest {
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Pattern CLIENT = Pattern.compile("spiffe://[^/]+/client/.*");
 
     private final TaskContext task;
+    private final JobKind kind;
+    private final Optional<Identity> user;
     private final NodeBridge node;
     private final JobActions actions;
     private final List<Identity> callers;
 
-    private JobRequest(TaskContext task, JobKind kind) {
+    private JobRequest(TaskContext task, JobKind kind, Optional<Identity> user) {
+        this.kind = kind;
+        this.user = user;
         this.task = task;
         this.node = NodeBridge.of(task.runtime());
-        this.actions = new JobActions(kind);
         this.callers = task.callerIdentities().stream().map(Identity::new).toList();
+        this.actions = new JobActions(kind, user.isEmpty() && callers.stream().noneMatch(JobRequest::isClient));
     }
 
     /// The call that runs on this thread.
     public static JobRequest current(JobKind kind) {
-        return new JobRequest(TaskContext.current(), kind);
+        return new JobRequest(TaskContext.current(), kind, Optional.empty());
+    }
+
+    /// The same call, which the console may have made for a user.
+    public JobRequest behind(Optional<Identity> named) {
+        return new JobRequest(task, kind, named);
+    }
+
+    Hosted hosted() {
+        return Hosted.by(task.runtime(), kind);
+    }
+
+    JobActions actions() {
+        return actions;
+    }
+
+    /// Who has begun the request.
+    Identity asker() {
+        return user.orElseGet(() -> node.gate().ownerOf(callers).chain().getFirst());
     }
 
     /// Admits the call of a function by which nodes work together.
@@ -44,12 +70,52 @@ public final class JobRequest {
 
     /// Admits the start of a master.
     public void admitMaster(StoreSettings store) {
-        admit(callers, actions.startMaster(store));
+        admit(actions.startMaster(store));
     }
 
     /// Starts a call that belongs to this node: it has the node's rights, and outlasts this call and its callers.
     public void detachAsNode(Call<?> call) {
         node.detachOwn(call.on(Placement.onNode(task.node())));
+    }
+
+    /// Admits a change of the savepoints of a job, and returns the job as its master has it.
+    ///
+    /// @param function the last part of the name of the function that is called
+    public JobPlan admitSavepointChange(String job, String function, String verb) throws InterruptedException {
+        JobView found = askMaster(job);
+        admit(actions.changeSavepoints(function, verb, found));
+        return found.plan().orElseThrow();
+    }
+
+    /// Admits the listing of the savepoints of a job, and returns the job as its master has it.
+    public JobPlan admitSavepointList(String job) throws InterruptedException {
+        JobView found = askMaster(job);
+        admit(actions.listSavepoints(found));
+        return found.plan().orElseThrow();
+    }
+
+    /// Asks as this node, as the callers may have no right to the job's options.
+    private JobView askMaster(String job) throws InterruptedException {
+        return MasterClient.ofNode(node, kind).jobs(new MasterRequest.Jobs(job), PATIENCE).getFirst();
+    }
+
+    void admit(Action action) {
+        admit(chainFor(action), action);
+    }
+
+    /// Admits a request, and returns the owner of the work that it submits or takes over.
+    Owner admitAsOwner(Action action) {
+        List<Identity> chain = chainFor(action);
+        admit(chain, action);
+        return node.gate().ownerOf(chain);
+    }
+
+    boolean allows(Action action) {
+        return node.gate().allows(chainFor(action), action);
+    }
+
+    private List<Identity> chainFor(Action action) {
+        return user.map(it -> node.gate().behind(it, callers, action)).orElse(callers);
     }
 
     private void admit(List<Identity> chain, Action action) {

@@ -2,6 +2,7 @@ package dev.hypha.jobs.internal;
 
 import dev.hypha.NodeId;
 import dev.hypha.jobs.internal.JobException.Kind;
+import dev.hypha.security.internal.rights.Owner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,10 +12,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
 
 /// Decides about jobs: a state machine without clock, threads or connections. Its inputs are requests and the time;
 /// its outputs are answers and effects.
@@ -38,56 +39,27 @@ final class Master {
     /// The maximum number of ended jobs that are kept.
     static final int ENDED_MAX = 100;
 
-    private final Map<String, Job> jobs = new LinkedHashMap<>();
+    private final Map<String, MasterJob> jobs = new LinkedHashMap<>();
     private final MasterNodes nodes = new MasterNodes();
     private final Slots slots = new Slots();
     private final List<MasterEffect> effects = new ArrayList<>();
     private Instant learnsUntil = Instant.MIN;
-
-    /// A job, and the latest reports of its driver.
-    private static final class Job {
-        private final JobJournal journal = new JobJournal();
-        private JobRecord record;
-        private Instant heard;
-        private Instant driven;
-        private @Nullable JobNews news;
-        /// The ended record for which a cancel has come.
-        private @Nullable JobRecord givenUp;
-
-        Job(JobRecord record, Instant now) {
-            this.record = record;
-            this.heard = now;
-            this.driven = now;
-        }
-
-        DriverId driver() {
-            return new DriverId(record.id(), record.attempt());
-        }
-
-        JobView view() {
-            return new JobView(
-                    record.id(),
-                    record.plan().name(),
-                    record.state(),
-                    record.submitted(),
-                    record.attempt(),
-                    Optional.ofNullable(news),
-                    record.end(),
-                    Optional.of(record.plan()));
-        }
-    }
 
     /// A master that continues with the records of a previous one. Drivers of running jobs have [#DRIVER_SILENCE]
     /// to report that they are alive.
     Master(Collection<JobRecord> stored, Instant now) {
         stored.stream()
                 .sorted(Comparator.comparing(JobRecord::submitted).thenComparing(JobRecord::id))
-                .forEach(record -> jobs.put(record.id(), new Job(record, now)));
+                .forEach(record -> jobs.put(record.id(), new MasterJob(record, now)));
     }
 
     /// Takes no new jobs for [#LEARNING]. A repeated submission would get a second driver with the id of the first.
     void learnFromDrivers(Instant now) {
         learnsUntil = now.plus(LEARNING);
+    }
+
+    boolean isLearning(Instant now) {
+        return now.isBefore(learnsUntil);
     }
 
     boolean knows(NodeId node) {
@@ -111,12 +83,19 @@ final class Master {
         return wanted;
     }
 
+    /// Carries out a request that gives no job an owner.
     MasterAnswer on(MasterRequest request, Instant now) {
+        return on(request, Owner.UNKNOWN, now);
+    }
+
+    /// @param asker the owner of a job that the request submits or takes over
+    MasterAnswer on(MasterRequest request, Owner asker, Instant now) {
         return switch (request) {
             case MasterRequest.Who() -> MasterAnswer.Elsewhere.UNATTENDED;
-            case MasterRequest.Submit(String name, JobPlan plan) -> submit(name, plan, now);
+            case MasterRequest.Submit submit -> submit(submit, asker, now);
+            case MasterRequest.TakeOver(String job) -> takeOver(find(job), asker, now);
             case MasterRequest.Change(String job, JobChange change) -> change(job, change, now);
-            case MasterRequest.Jobs(String job) -> views(job);
+            case MasterRequest.Jobs(String job) -> new MasterAnswer.Jobs(job.isEmpty() ? views() : List.of(find(job).view()));
             case MasterRequest.Logs(String job, long from) -> find(job).journal.after(from);
             case MasterRequest.Workers() -> new MasterAnswer.Workers(slots.view());
             case MasterRequest.Register(NodeId node, int size) -> {
@@ -135,44 +114,55 @@ final class Master {
         };
     }
 
-    /// The id of a submitted job. Repeating a submission gives the same id.
-    private static String id(JobPlan plan, String request) {
-        if (!request.matches("[0-9a-z]{8,32}")) {
-            throw new JobException(
-                    Kind.JOB, "a submission is named by 8 to 32 digits and small letters, was '" + request + "'");
-        }
-        return plan.name() + "-" + request;
-    }
-
-    private MasterAnswer submit(String request, JobPlan plan, Instant now) {
-        String id = id(plan, request);
-        Job job = plan.isEndless() ? named(plan.name()).stream().findAny().orElse(null) : jobs.get(id);
-        if (job == null && now.isBefore(learnsUntil)) {
+    private MasterAnswer submit(MasterRequest.Submit submit, Owner asker, Instant now) {
+        JobPlan plan = submit.plan();
+        String id = JobNames.id(plan, submit.request());
+        MasterJob job = JobNames.earlier(views(), submit).map(it -> jobs.get(it.id())).orElse(null);
+        if (job == null && isLearning(now)) {
             return MasterAnswer.Elsewhere.UNATTENDED; // the client asks again
         } else if (job == null) {
-            job = new Job(new JobRecord(id, plan, JobState.RUNNING, 0, 0, now, Optional.empty()), now);
+            job = new MasterJob(new JobRecord(id, plan, JobState.RUNNING, 0, 0, now, Optional.empty(), asker.uris()), now);
             jobs.put(id, job);
             job.journal.add(now, "submitted");
             drive(job, now);
         } else if (plan.isEndless() && !plan.equals(job.record.plan())) {
-            replace(job, plan, now);
+            replace(job, plan, asker, now);
         }
         return new MasterAnswer.Jobs(List.of(job.view()));
     }
 
-    private void replace(Job job, JobPlan plan, Instant now) {
+    private void replace(MasterJob job, JobPlan plan, Owner asker, Instant now) {
         if (job.record.state() != JobState.PAUSED && !job.record.state().isEnd()) {
             throw new JobException(
                     Kind.JOB,
                     "the job '" + plan.name() + "' is " + job.record.state().text()
                             + "; pause it before you submit a change, or choose another name");
         }
+        if (!job.record.plan().isSameWork(plan)) { // nobody runs other work with the rights of an owner
+            job.record = job.record.ownedBy(asker.uris());
+        }
         job.record = job.record.again(plan);
         job.journal.add(now, "submitted again");
         drive(job, now);
     }
 
-    private void drive(Job job, Instant now) {
+    private MasterAnswer takeOver(MasterJob job, Owner asker, Instant now) {
+        if (!job.record.owner().equals(asker.uris())) {
+            job.record = job.record.ownedBy(asker.uris());
+            job.journal.add(now, "is taken over by " + asker.name());
+            if (job.record.plan().makesCalls() && job.record.state() == JobState.RUNNING) {
+                job.record = job.record.again();
+                drive(job, now);
+            } else if (job.record.plan().makesCalls() && job.record.state() == JobState.PAUSED) {
+                job.record = job.record.withoutDriver();
+                leaveUndriven(job);
+            }
+            effects.add(new MasterEffect.Save(job.record));
+        }
+        return new MasterAnswer.Jobs(List.of(job.view()));
+    }
+
+    private void drive(MasterJob job, Instant now) {
         if (job.record.attempts() >= ATTEMPTS_MAX) {
             String reason =
                     "the job lost " + ATTEMPTS_MAX + " drivers, which is the limit; look at the logs of its nodes";
@@ -189,56 +179,31 @@ final class Master {
         effects.add(new MasterEffect.Start(job.driver(), job.record.plan()));
     }
 
-    private void end(Job job, JobEnding end, Instant now) {
+    private void end(MasterJob job, JobEnding end, Instant now) {
         slots.release(job.record.id());
         job.record = job.record.ended(end);
         job.journal.add(now, end.how().text() + (end.failure().isEmpty() ? "" : ": " + end.failure()));
         effects.add(new MasterEffect.Save(job.record));
-        List<Job> over = jobs.values().stream()
+        List<MasterJob> over = jobs.values().stream()
                 .filter(each -> each.record.state().isEnd())
                 .toList();
-        for (Job old : over.subList(0, Math.max(0, over.size() - ENDED_MAX))) {
+        for (MasterJob old : over.subList(0, Math.max(0, over.size() - ENDED_MAX))) {
             jobs.remove(old.record.id());
             effects.add(new MasterEffect.Forget(old.record.id(), old.record.plan()));
         }
     }
 
-    private List<Job> named(String name) {
-        return jobs.values().stream()
-                .filter(each -> each.record.plan().name().equals(name))
-                .toList();
+    private MasterJob find(String wanted) {
+        return Objects.requireNonNull(jobs.get(JobNames.find(views(), wanted).id()));
     }
 
-    private Job find(String wanted) {
-        Job job = jobs.get(wanted);
-        if (job != null) {
-            return job;
-        }
-        List<Job> named = named(wanted);
-        List<Job> going =
-                named.stream().filter(each -> !each.record.state().isEnd()).toList();
-        if (going.size() > 1) {
-            throw new JobException(
-                    Kind.JOB,
-                    "several jobs are called '" + wanted + "': "
-                            + going.stream().map(each -> each.record.id()).toList() + "; name one by its id");
-        }
-        if (named.isEmpty()) {
-            throw new JobException(
-                    Kind.JOB, "there is no job '" + wanted + "'; 'hypha job ls' shows those that there are");
-        }
-        return going.isEmpty() ? named.getLast() : going.getFirst();
-    }
-
-    private MasterAnswer views(String wanted) {
-        if (!wanted.isEmpty()) {
-            return new MasterAnswer.Jobs(List.of(find(wanted).view()));
-        }
-        return new MasterAnswer.Jobs(jobs.values().stream().map(Job::view).toList());
+    /// All jobs, in the order of their submission.
+    List<JobView> views() {
+        return jobs.values().stream().map(MasterJob::view).toList();
     }
 
     private MasterAnswer change(String wanted, JobChange change, Instant now) {
-        Job job = find(wanted);
+        MasterJob job = find(wanted);
         JobState before = job.record.state();
         switch (change) {
             case PAUSE -> {
@@ -257,7 +222,7 @@ final class Master {
         return new MasterAnswer.Jobs(List.of(job.view()));
     }
 
-    private void become(Job job, JobState state, Instant now) {
+    private void become(MasterJob job, JobState state, Instant now) {
         if (job.record.state() != state) {
             job.record = job.record.in(state);
             job.journal.add(now, "is to be " + (state == JobState.CANCELLING ? "cancelled" : state.text()));
@@ -268,7 +233,7 @@ final class Master {
         }
     }
 
-    private void resume(Job job, Instant now) {
+    private void resume(MasterJob job, Instant now) {
         switch (job.record.state()) {
             case DONE, RUNNING, CANCELLING -> {}
             case FAILED, CANCELLED -> {
@@ -285,11 +250,11 @@ final class Master {
         }
     }
 
-    private boolean isDriven(Job job, Instant now) {
+    private boolean isDriven(MasterJob job, Instant now) {
         return job.record.attempt() > 0 && !isLost(job, now);
     }
 
-    private void cancel(Job job, Instant now) {
+    private void cancel(MasterJob job, Instant now) {
         if (job.record.state().isEnd()) {
             job.givenUp = job.record;
             return;
@@ -301,14 +266,14 @@ final class Master {
         }
     }
 
-    private static JobEnding cancelled(Job job) {
+    private static JobEnding cancelled(MasterJob job) {
         return job.record.plan().ended(JobState.CANCELLED, "the job was cancelled");
     }
 
     /// Whether the driver or its job is unknown, because the records of the previous master were lost. They are
     /// then restored from the driver's report.
     private boolean isUnheardOf(DriverId driver) {
-        Job job = jobs.get(driver.job());
+        MasterJob job = jobs.get(driver.job());
         return job == null || job.record.attempt() < driver.attempt();
     }
 
@@ -324,7 +289,7 @@ final class Master {
     }
 
     private boolean isCurrent(DriverId driver) {
-        Job job = jobs.get(driver.job());
+        MasterJob job = jobs.get(driver.job());
         return job != null
                 && job.record.attempt() == driver.attempt()
                 && !job.record.state().isEnd();
@@ -334,7 +299,7 @@ final class Master {
         if (isUnheardOf(report.of())) {
             adopt(report, now);
         }
-        Job job = jobs.get(report.of().job());
+        MasterJob job = jobs.get(report.of().job());
         if (job == null || !isCurrent(report.of())) {
             return new MasterAnswer.Noted(DriverOrder.STOP);
         }
@@ -347,15 +312,19 @@ final class Master {
             job.record = job.record.steady();
             effects.add(new MasterEffect.Save(job.record));
         }
+        if (job.record.owner().isEmpty() && !report.owner().isEmpty()) { // an older master has dropped it
+            job.record = job.record.ownedBy(report.owner());
+            effects.add(new MasterEffect.Save(job.record));
+        }
         job.journal.addAll(report.of().attempt(), report.from(), report.lines());
         slots.adopt(report.of(), report.execution(), report.news().workers());
-        return new MasterAnswer.Noted(job.record.state().order());
+        return new MasterAnswer.Noted(job.record.state().order(), job.record.owner());
     }
 
     /// Adds a job, or a driver of it, that a master without records learns about from a report. The job gets the
     /// state that corresponds to the last order that its driver has received.
     private void adopt(MasterRequest.Report report, Instant now) {
-        Job before = jobs.get(report.of().job());
+        MasterJob before = jobs.get(report.of().job());
         int attempt = report.of().attempt();
         JobRecord record = new JobRecord(
                 report.of().job(),
@@ -364,8 +333,9 @@ final class Master {
                 attempt,
                 before == null ? attempt - 1 : Math.min(before.record.attemptsBefore(), attempt - 1),
                 before == null ? now : before.record.submitted(),
-                Optional.empty());
-        Job job = new Job(record, now);
+                Optional.empty(),
+                before == null || !report.owner().isEmpty() ? report.owner() : before.record.owner());
+        MasterJob job = new MasterJob(record, now);
         jobs.put(record.id(), job);
         job.journal.add(now, "driver " + attempt + " has reported the job");
         effects.add(new MasterEffect.Save(record));
@@ -375,14 +345,14 @@ final class Master {
         if (isUnheardOf(driver)) {
             return new MasterAnswer.Noted(DriverOrder.GO);
         }
-        Job job = jobs.get(driver.job());
+        MasterJob job = jobs.get(driver.job());
         if (job != null && isCurrent(driver)) {
             end(job, end, now);
         }
         return new MasterAnswer.Noted(DriverOrder.STOP);
     }
 
-    private boolean isLost(Job job, Instant now) {
+    private boolean isLost(MasterJob job, Instant now) {
         return Duration.between(job.heard, now).compareTo(DRIVER_SILENCE) > 0
                 || (job.news != null && nodes.isGone(job.news.driver()));
     }
@@ -398,14 +368,14 @@ final class Master {
     /// @param hasNode whether any node could run a job; if not, it waits, as its nodes may start last
     void tick(Instant now, Set<NodeId> left, BiPredicate<DriverId, JobPlan> hasNode) {
         nodes.tick(now, left).forEach(slots::remove);
-        for (Job job : List.copyOf(jobs.values())) {
+        for (MasterJob job : List.copyOf(jobs.values())) {
             if (!job.record.state().isEnd() && isLost(job, now)) {
                 lost(job, now, hasNode);
             }
         }
     }
 
-    private void lost(Job job, Instant now, BiPredicate<DriverId, JobPlan> hasNode) {
+    private void lost(MasterJob job, Instant now, BiPredicate<DriverId, JobPlan> hasNode) {
         if (job.news != null) {
             job.journal.add(now, "driver " + job.record.attempt() + " on " + job.news.driver() + " is lost");
         }
@@ -423,7 +393,7 @@ final class Master {
         }
     }
 
-    private void leaveUndriven(Job job) {
+    private void leaveUndriven(MasterJob job) {
         slots.release(job.record.id());
         job.news = null;
         job.heard = Instant.EPOCH;

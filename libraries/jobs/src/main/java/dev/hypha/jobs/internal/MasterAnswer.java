@@ -70,5 +70,15 @@ public sealed interface MasterAnswer {
     /// The report was recorded, and the node or driver receives an order.
     ///
     /// @param order the order
-    record Noted(DriverOrder order) implements MasterAnswer {}
+    /// @param owner for a driver, the owner of its job
+    record Noted(DriverOrder order, List<String> owner) implements MasterAnswer {
+        /// Copies the list.
+        public Noted {
+            owner = owner == null ? List.of() : List.copyOf(owner); // earlier releases have none
+        }
+
+        Noted(DriverOrder order) {
+            this(order, List.of());
+        }
+    }
 }

@@ -8,6 +8,7 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.jobs.internal.JobException.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class MasterClient {
 
     private final DistributedRuntime runtime;
     private final JobKind kind;
+    private final Optional<NodeBridge> asNode;
     private volatile @Nullable NodeId master;
     private volatile @Nullable NodeId last;
 
@@ -51,8 +53,18 @@ public final class MasterClient {
     /// @param runtime a node of the cluster, or a client of it
     /// @param kind the kind of job in whose messages to ask
     public MasterClient(DistributedRuntime runtime, JobKind kind) {
+        this(runtime, kind, Optional.empty());
+    }
+
+    private MasterClient(DistributedRuntime runtime, JobKind kind, Optional<NodeBridge> asNode) {
         this.runtime = runtime;
         this.kind = kind;
+        this.asNode = asNode;
+    }
+
+    /// A client that asks with the rights of a node alone, also within a task of others.
+    static MasterClient ofNode(NodeBridge node, JobKind kind) {
+        return new MasterClient(node.runtime(), kind, Optional.of(node));
     }
 
     /// Sends a request and waits for the answer.
@@ -139,12 +151,12 @@ public final class MasterClient {
     }
 
     private Sent<?> send(MasterRequest request, NodeId node, Duration timeout) {
-        return send(kind.ask(request), node, timeout);
+        return send(kind.ask(request, JobUser.current()), node, timeout);
     }
 
     private <A> Sent<A> send(JobKind.Question<A> question, NodeId node, Duration timeout) {
         Call<A> call = question.call().on(Placement.onNode(node)).within(timeout);
-        return new Sent<>(runtime.spawn(call), question.reading());
+        return new Sent<>(asNode.map(it -> it.spawnOwn(call)).orElseGet(() -> runtime.spawn(call)), question.reading());
     }
 
     private Optional<MasterAnswer> answer(NodeId node, Sent<?> request) throws InterruptedException {

@@ -21,6 +21,11 @@ public sealed interface MasterRequest {
     /// @param change the requested change
     record Change(String job, JobChange change) implements MasterRequest {}
 
+    /// Makes the caller the owner of a job.
+    ///
+    /// @param job its id or name
+    record TakeOver(String job) implements MasterRequest {}
+
     /// Asks for the status of jobs.
     ///
     /// @param job an id or a name; empty for all jobs
@@ -71,12 +76,14 @@ public sealed interface MasterRequest {
     /// @param lines the lines of the job's log since the last report
     /// @param from the number of the first of those lines, from 0 for each driver
     /// @param order the last order that the driver received, for a master that has lost the job's record
+    /// @param owner the job's owner, for such a master too
     record Report(
-            DriverId of, JobPlan plan, int execution, JobNews news, List<String> lines, long from, DriverOrder order)
+            DriverId of, JobPlan plan, int execution, JobNews news, List<String> lines, long from, DriverOrder order, List<String> owner)
             implements MasterRequest {
         /// Copies the list.
         public Report {
             lines = List.copyOf(lines);
+            owner = owner == null ? List.of() : List.copyOf(owner); // earlier releases have none
         }
     }
 

@@ -102,12 +102,12 @@ public final class MasterTask {
     }
 
     /// Answers a request to a node, whether it leads or not.
-    public static MasterAnswer ask(TaskContext task, JobKind kind, MasterRequest request) {
-        Hosted here = Hosted.by(task.runtime(), kind);
-        return here.master().map(it -> it.answer(request)).orElseGet(() -> new MasterAnswer.Elsewhere(here.attends()));
+    public static MasterAnswer ask(JobRequest call, MasterRequest request) {
+        Hosted here = call.hosted();
+        return here.master().map(it -> it.answer(call, request)).orElseGet(() -> new MasterAnswer.Elsewhere(here.attends()));
     }
 
-    private synchronized MasterAnswer answer(MasterRequest request) {
+    private synchronized MasterAnswer answer(JobRequest call, MasterRequest request) {
         if (isOutdone()) {
             return MasterAnswer.Elsewhere.UNATTENDED;
         }
@@ -115,7 +115,7 @@ public final class MasterTask {
             return new MasterAnswer.Leading(records.term(), settings);
         }
         try {
-            MasterAnswer answer = master.on(request, clock.instant());
+            MasterAnswer answer = new MasterDesk(master, call, clock.instant()).answer(request);
             if (records.store(master.effects())) {
                 return answer;
             }

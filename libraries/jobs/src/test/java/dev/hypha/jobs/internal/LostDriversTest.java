@@ -26,7 +26,7 @@ class LostDriversTest {
         for (int i = 0; i < count; i++) {
             DriverId driver = new DriverId(job().id(), job().attempt());
             News news = new News(NODE, List.of(), haveProgressed);
-            master.on(new MasterRequest.Report(driver, PLAN, 0, news, List.of(), 0, DriverOrder.GO), NOW);
+            master.on(new MasterRequest.Report(driver, PLAN, 0, news, List.of(), 0, DriverOrder.GO, List.of()), NOW);
             master.tick(NOW, Set.of(NODE), (_, _) -> true);
         }
     }

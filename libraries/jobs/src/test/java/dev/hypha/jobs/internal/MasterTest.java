@@ -35,14 +35,15 @@ class MasterTest {
                 new PlainJob.News(node(node), workers),
                 List.of("a line"),
                 0,
-                DriverOrder.GO);
+                DriverOrder.GO,
+                List.of());
     }
 
     private static MasterRequest.Report report(
             DriverId driver, int execution, List<NodeId> workers, DriverOrder order) {
         MasterRequest.Report report = report(driver, 1, workers);
         return new MasterRequest.Report(
-                driver, report.plan(), execution, report.news(), report.lines(), report.from(), order);
+                driver, report.plan(), execution, report.news(), report.lines(), report.from(), order, List.of());
     }
 
     private static List<JobView> views(MasterAnswer answer) {

@@ -3,6 +3,7 @@ package dev.hypha.jobs.internal;
 import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
+import dev.hypha.security.Identity;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -58,7 +59,7 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
     }
 
         @Override
-        public Question<?> ask(MasterRequest request) {
+        public Question<?> ask(MasterRequest request, Optional<Identity> user) {
             throw new UnsupportedOperationException();
         }
 
@@ -123,7 +124,7 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
                         attempt,
                         before,
                         submitted,
-                        failure.equals("-") ? Optional.empty() : Optional.of(new Ending(state, failure)));
+                        failure.equals("-") ? Optional.empty() : Optional.of(new Ending(state, failure)), List.of());
             } catch (IOException e) {
                 throw new JobException(JobException.Kind.RECORD, "damaged");
             }

@@ -6,6 +6,7 @@ import dev.hypha.spi.Catalogue;
 import dev.hypha.sql.spi.ClusterScan;
 import dev.hypha.sql.spi.Table;
 import dev.hypha.sql.spi.TableProvider;
+import dev.hypha.stream.OwnedStream;
 import dev.hypha.stream.StreamCluster;
 import dev.hypha.stream.StreamFunctionsCatalogue;
 import dev.hypha.stream.StreamProgress;
@@ -35,7 +36,8 @@ public final class StreamTables implements TableProvider {
             long broken,
             Optional<Instant> eventTime,
             long recoveries,
-            Optional<String> failure) {}
+            Optional<String> failure,
+            Optional<String> owner) {}
 
     /// The same as that of graph jobs: the table has the rows of both.
     record CheckpointRow(
@@ -64,12 +66,13 @@ public final class StreamTables implements TableProvider {
         return List.of(new StreamFunctionsCatalogue());
     }
 
-    private static List<StreamStatus> streams(ClusterScan scan) throws InterruptedException {
+    private static List<OwnedStream> streams(ClusterScan scan) throws InterruptedException {
         scan.require(Permission.READ_STATE, Access.SOME_FUNCTION);
-        return StreamCluster.jobs(scan.runtime());
+        return StreamCluster.jobsWithOwners(scan.runtime());
     }
 
-    private static StreamRow rowOf(StreamStatus job) {
+    private static StreamRow rowOf(OwnedStream owned) {
+        StreamStatus job = owned.status();
         StreamProgress at = job.progress();
         return new StreamRow(
                 job.id(),
@@ -87,11 +90,13 @@ public final class StreamTables implements TableProvider {
                 at.broken(),
                 at.eventTime(),
                 at.recoveries(),
-                job.failure());
+                job.failure(),
+                Optional.of(owned.owner()).filter(it -> !it.isEmpty()));
     }
 
     private static void readCheckpoints(ClusterScan scan, Consumer<CheckpointRow> rows) throws InterruptedException {
-        for (StreamStatus job : streams(scan)) {
+        for (OwnedStream owned : streams(scan)) {
+            StreamStatus job = owned.status();
             StreamProgress at = job.progress();
             if (at.checkpoint() > 0) {
                 rows.accept(new CheckpointRow(

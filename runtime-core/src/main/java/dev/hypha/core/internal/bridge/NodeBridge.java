@@ -100,6 +100,10 @@ public interface NodeBridge {
     /// Like [#spawnOwn], for a call whose outcome nobody reads. A failure is logged.
     void detachOwn(Call<?> call);
 
+    /// The node's runtime for the code of stored work. The calls that it spawns or detaches need the rights of the
+    /// work's owner too, on any thread, as far as [Gate#binds] says.
+    DistributedRuntime runtimeFor(Owner owner);
+
     /// Runs calls that a library has stored.
     CallHost calls();
 

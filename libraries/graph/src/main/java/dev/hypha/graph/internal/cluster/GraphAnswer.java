@@ -11,7 +11,10 @@ import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.NodeSlots;
 import dev.hypha.jobs.internal.StoreSettings;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// A [MasterAnswer] as nodes send it for graph jobs. Names and components belong to the protocol.
 @WireType(name = "dev.hypha.graph.MasterAnswer")
@@ -29,8 +32,14 @@ sealed interface GraphAnswer {
     record Refused(String message) implements GraphAnswer {}
 
     /// [MasterAnswer.Jobs].
+    ///
+    /// @param owners that of each job; earlier releases send none
     @WireType(name = "dev.hypha.graph.MasterAnswer$Jobs")
-    record Jobs(List<JobStatus> statuses) implements GraphAnswer {}
+    record Jobs(List<JobStatus> statuses, @Nullable List<List<String>> owners) implements GraphAnswer {
+        JobView view(int index) {
+            return Statuses.view(statuses.get(index), owners == null || index >= owners.size() ? List.of() : owners.get(index));
+        }
+    }
 
     /// [MasterAnswer.Lines].
     @WireType(name = "dev.hypha.graph.MasterAnswer$Lines")
@@ -46,7 +55,7 @@ sealed interface GraphAnswer {
 
     /// [MasterAnswer.Noted].
     @WireType(name = "dev.hypha.graph.MasterAnswer$Noted")
-    record Noted(DriverOrder order) implements GraphAnswer {}
+    record Noted(DriverOrder order, @Nullable List<String> owner) implements GraphAnswer {}
 
     /// The answer that the parts of all jobs understand.
     default MasterAnswer read() {
@@ -56,13 +65,12 @@ sealed interface GraphAnswer {
             case Leading(long term, MasterSettings settings) ->
                 new MasterAnswer.Leading(term, GraphPlan.settings(settings));
             case Refused(String message) -> new MasterAnswer.Refused(message);
-            case Jobs(List<JobStatus> statuses) ->
-                new MasterAnswer.Jobs(statuses.stream().map(Statuses::view).toList());
+            case Jobs it -> new MasterAnswer.Jobs(IntStream.range(0, it.statuses.size()).mapToObj(it::view).toList());
             case Lines(List<String> lines, long next) -> new MasterAnswer.Lines(lines, next);
             case Workers(List<WorkerStatus> nodes) ->
                 new MasterAnswer.Workers(nodes.stream().map(Statuses::slots).toList());
             case Slots(List<NodeId> nodes, int capacity) -> new MasterAnswer.Slots(nodes, capacity);
-            case Noted(DriverOrder order) -> new MasterAnswer.Noted(order);
+            case Noted it -> new MasterAnswer.Noted(it.order, Objects.requireNonNullElse(it.owner, List.of()));
         };
     }
 
@@ -75,12 +83,12 @@ sealed interface GraphAnswer {
                 new Leading(term, GraphPlan.settings(settings));
             case MasterAnswer.Refused(String message) -> new Refused(message);
             case MasterAnswer.Jobs(List<JobView> jobs) ->
-                new Jobs(jobs.stream().map(Statuses::status).toList());
+                new Jobs(jobs.stream().map(Statuses::status).toList(), jobs.stream().map(JobView::owner).toList());
             case MasterAnswer.Lines(List<String> lines, long next) -> new Lines(lines, next);
             case MasterAnswer.Workers(List<NodeSlots> nodes) ->
                 new Workers(nodes.stream().map(Statuses::status).toList());
             case MasterAnswer.Slots(List<NodeId> nodes, int capacity) -> new Slots(nodes, capacity);
-            case MasterAnswer.Noted(DriverOrder order) -> new Noted(order);
+            case MasterAnswer.Noted it -> new Noted(it.order(), it.owner());
         };
     }
 }

@@ -9,7 +9,9 @@ import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.JobRecord;
 import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.security.Identity;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /// Graph jobs, as the parts that all jobs share see them.
 public final class GraphKind implements JobKind {
@@ -40,8 +42,8 @@ public final class GraphKind implements JobKind {
     }
 
     @Override
-    public Question<?> ask(MasterRequest request) {
-        Call<GraphAnswer> call = switch (GraphRequest.of(request)) {
+    public Question<?> ask(MasterRequest request, Optional<Identity> user) {
+        Call<GraphAnswer> call = switch (GraphRequest.of(request, user.map(Identity::uri).orElse(null))) {
             case GraphRequest.OfClient it -> JobFunctionsCalls.serve(GraphRequest.PROTOCOL, it);
             case GraphRequest.OfNode it -> JobFunctionsCalls.coordinate(GraphRequest.PROTOCOL, it);
         };

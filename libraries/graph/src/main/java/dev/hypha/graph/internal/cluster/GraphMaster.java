@@ -3,6 +3,7 @@ package dev.hypha.graph.internal.cluster;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.JobStatus;
+import dev.hypha.graph.OwnedJob;
 import dev.hypha.graph.internal.Failures;
 import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobJournal;
@@ -46,8 +47,13 @@ public final class GraphMaster {
     ///
     /// @throws GraphException if the master refuses, or no master answers
     public List<JobStatus> jobs(MasterRequest request) throws InterruptedException {
+        return jobsWithOwners(request).stream().map(OwnedJob::status).toList();
+    }
+
+    /// As [#jobs], with the owner of each.
+    public List<OwnedJob> jobsWithOwners(MasterRequest request) throws InterruptedException {
         try {
-            return client.jobs(request, patience).stream().map(Statuses::status).toList();
+            return client.jobs(request, patience).stream().map(job -> new OwnedJob(Statuses.status(job), job.ownerName())).toList();
         } catch (JobException e) {
             throw translated(e);
         }

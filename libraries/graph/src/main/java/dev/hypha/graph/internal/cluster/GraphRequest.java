@@ -13,15 +13,24 @@ import dev.hypha.jobs.internal.JobEnding;
 import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.MasterRequest;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// A [MasterRequest] as nodes send it for graph jobs. Names and components belong to the protocol.
+///
+/// A `user` is the one behind the console. Earlier releases send no `user` and no `owner`, and skip both.
 sealed interface GraphRequest {
     /// The version of the protocol between masters, nodes and clients. A master refuses other versions.
     int PROTOCOL = 1;
 
     /// A request of a client.
     @WireType(name = "dev.hypha.graph.MasterRequest$OfClient")
-    sealed interface OfClient extends GraphRequest {}
+    sealed interface OfClient extends GraphRequest {
+        /// Null if the client asks for itself.
+        default @Nullable String user() {
+            return null;
+        }
+    }
 
     /// A request of a node.
     @WireType(name = "dev.hypha.graph.MasterRequest$OfNode")
@@ -33,23 +42,27 @@ sealed interface GraphRequest {
 
     /// [MasterRequest.Submit].
     @WireType(name = "dev.hypha.graph.MasterRequest$Submit")
-    record Submit(String request, JobSpec spec) implements OfClient {}
+    record Submit(String request, JobSpec spec, @Nullable String user) implements OfClient {}
 
     /// [MasterRequest.Change].
     @WireType(name = "dev.hypha.graph.MasterRequest$Wish")
-    record Wish(String job, JobWish wish) implements OfClient {}
+    record Wish(String job, JobWish wish, @Nullable String user) implements OfClient {}
+
+    /// [MasterRequest.TakeOver].
+    @WireType(name = "dev.hypha.graph.MasterRequest$TakeOver")
+    record TakeOver(String job, @Nullable String user) implements OfClient {}
 
     /// [MasterRequest.Jobs].
     @WireType(name = "dev.hypha.graph.MasterRequest$Jobs")
-    record Jobs(String job) implements OfClient {}
+    record Jobs(String job, @Nullable String user) implements OfClient {}
 
     /// [MasterRequest.Logs].
     @WireType(name = "dev.hypha.graph.MasterRequest$Logs")
-    record Logs(String job, long from) implements OfClient {}
+    record Logs(String job, long from, @Nullable String user) implements OfClient {}
 
     /// [MasterRequest.Workers].
     @WireType(name = "dev.hypha.graph.MasterRequest$Workers")
-    record Workers() implements OfClient {}
+    record Workers(@Nullable String user) implements OfClient {}
 
     /// [MasterRequest.Register].
     @WireType(name = "dev.hypha.graph.MasterRequest$Register")
@@ -73,7 +86,8 @@ sealed interface GraphRequest {
             JobStatus.News news,
             List<String> lines,
             long from,
-            DriverOrder order)
+            DriverOrder order,
+            @Nullable List<String> owner)
             implements OfNode {}
 
     /// [MasterRequest.Ended].
@@ -84,11 +98,12 @@ sealed interface GraphRequest {
     default MasterRequest read() {
         return switch (this) {
             case Who() -> new MasterRequest.Who();
-            case Submit(String request, JobSpec spec) -> new MasterRequest.Submit(request, new GraphPlan(spec));
-            case Wish(String job, JobWish wish) -> new MasterRequest.Change(job, JobChange.valueOf(wish.name()));
-            case Jobs(String job) -> new MasterRequest.Jobs(job);
-            case Logs(String job, long from) -> new MasterRequest.Logs(job, from);
-            case Workers() -> new MasterRequest.Workers();
+            case Submit(String request, JobSpec spec, _) -> new MasterRequest.Submit(request, new GraphPlan(spec));
+            case TakeOver(String job, _) -> new MasterRequest.TakeOver(job);
+            case Wish(String job, JobWish wish, _) -> new MasterRequest.Change(job, JobChange.valueOf(wish.name()));
+            case Jobs(String job, _) -> new MasterRequest.Jobs(job);
+            case Logs(String job, long from, _) -> new MasterRequest.Logs(job, from);
+            case Workers _ -> new MasterRequest.Workers();
             case Register(NodeId node, int slots) -> new MasterRequest.Register(node, slots);
             case Leave(NodeId node) -> new MasterRequest.Leave(node);
             case Allocate it ->
@@ -101,20 +116,21 @@ sealed interface GraphRequest {
                         new GraphNews(it.news),
                         it.lines,
                         it.from,
-                        it.order);
+                        it.order, Objects.requireNonNullElse(it.owner, List.of()));
             case Ended(DriverId of, JobEnd end) -> new MasterRequest.Ended(of, new GraphEnding(end));
         };
     }
 
     /// The message for a request.
-    static GraphRequest of(MasterRequest request) {
+    static GraphRequest of(MasterRequest request, @Nullable String user) {
         return switch (request) {
             case MasterRequest.Who() -> new Who();
-            case MasterRequest.Submit(String name, JobPlan plan) -> new Submit(name, GraphPlan.spec(plan));
-            case MasterRequest.Change(String job, JobChange change) -> new Wish(job, JobWish.valueOf(change.name()));
-            case MasterRequest.Jobs(String job) -> new Jobs(job);
-            case MasterRequest.Logs(String job, long from) -> new Logs(job, from);
-            case MasterRequest.Workers() -> new Workers();
+            case MasterRequest.Submit(String name, JobPlan plan) -> new Submit(name, GraphPlan.spec(plan), user);
+            case MasterRequest.TakeOver(String job) -> new TakeOver(job, user);
+            case MasterRequest.Change(String job, JobChange change) -> new Wish(job, JobWish.valueOf(change.name()), user);
+            case MasterRequest.Jobs(String job) -> new Jobs(job, user);
+            case MasterRequest.Logs(String job, long from) -> new Logs(job, from, user);
+            case MasterRequest.Workers() -> new Workers(user);
             case MasterRequest.Register(NodeId node, int slots) -> new Register(node, slots);
             case MasterRequest.Leave(NodeId node) -> new Leave(node);
             case MasterRequest.Allocate it ->
@@ -127,7 +143,7 @@ sealed interface GraphRequest {
                         GraphNews.of(it.news()),
                         it.lines(),
                         it.from(),
-                        it.order());
+                        it.order(), it.owner());
             case MasterRequest.Ended(DriverId of, JobEnding end) -> new Ended(of, GraphEnding.of(end));
         };
     }

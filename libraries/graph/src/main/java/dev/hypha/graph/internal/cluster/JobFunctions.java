@@ -14,6 +14,8 @@ import dev.hypha.jobs.internal.Hosted;
 import dev.hypha.jobs.internal.JobRequest;
 import dev.hypha.jobs.internal.MasterTask;
 import dev.hypha.jobs.internal.NodeHeartbeat;
+import dev.hypha.security.Identity;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,7 +102,10 @@ public final class JobFunctions {
                     + GraphRequest.PROTOCOL + " of its protocol, and was asked in version " + protocol
                     + "; use the same release everywhere");
         }
-        return GraphAnswer.of(MasterTask.ask(task, GraphKind.GRAPH, request.read()));
+        Optional<Identity> user = request instanceof GraphRequest.OfClient it
+                ? Optional.ofNullable(it.user()).map(Identity::new)
+                : Optional.empty();
+        return GraphAnswer.of(MasterTask.ask(request().behind(user), request.read()));
     }
 
     /// Registers this node with the master, repeatedly.

@@ -27,6 +27,10 @@ import java.util.Optional;
 final class RecordFormat {
     private static final int VERSION = 3;
 
+    /// The owner follows the record, with a version of its own. Earlier masters ignore it there, and would skip a
+    /// record of another version.
+    private static final int OWNER_VERSION = 1;
+
     private RecordFormat() {}
 
     /// Writes the stored form: a version, then fields as [DataOutputStream] writes them. Only texts differ,
@@ -46,10 +50,35 @@ final class RecordFormat {
             if (job.end().isPresent()) {
                 write(GraphEnding.of(job.end().get()), out);
             }
+            writeOwner(job.owner(), out);
         } catch (IOException e) {
             throw new UncheckedIOException("the record of the job " + job.id() + " cannot be written", e);
         }
         return ByteBuffer.wrap(bytes.toByteArray());
+    }
+
+    private static void writeOwner(List<String> owner, DataOutputStream out) throws IOException {
+        if (!owner.isEmpty()) {
+            out.writeInt(OWNER_VERSION);
+            out.writeInt(owner.size());
+            for (String each : owner) {
+                writeText(each, out);
+            }
+        }
+    }
+
+    private static List<String> readOwner(DataInputStream in) throws IOException {
+        List<String> owner = new ArrayList<>();
+        if (in.available() > 0) {
+            int version = in.readInt();
+            if (version != OWNER_VERSION) {
+                throw new IOException("its owner has version " + version + "; use the release that wrote it");
+            }
+            for (int count = in.readInt(); count > 0; count--) {
+                owner.add(readText(in));
+            }
+        }
+        return owner;
     }
 
     private static void writeText(String text, DataOutputStream out) throws IOException {
@@ -107,7 +136,7 @@ final class RecordFormat {
                     in.readInt(),
                     in.readInt(),
                     Instant.ofEpochMilli(in.readLong()),
-                    in.readBoolean() ? Optional.of(readEnd(in)) : Optional.empty());
+                    in.readBoolean() ? Optional.of(readEnd(in)) : Optional.empty(), readOwner(in));
         } catch (IOException | IllegalArgumentException e) {
             throw new JobException(Kind.RECORD, "the record of a job cannot be read: " + e.getMessage());
         }

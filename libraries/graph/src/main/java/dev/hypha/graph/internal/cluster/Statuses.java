@@ -6,6 +6,7 @@ import dev.hypha.graph.WorkerStatus;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.JobView;
 import dev.hypha.jobs.internal.NodeSlots;
+import java.util.List;
 import java.util.Optional;
 
 /// Converts what a master knows of jobs and nodes to what users of graph jobs see, and back.
@@ -23,7 +24,7 @@ public final class Statuses {
                 job.end().map(GraphEnding::of));
     }
 
-    static JobView view(JobStatus status) {
+    static JobView view(JobStatus status, List<String> owner) {
         return new JobView(
                 status.id(),
                 status.name(),
@@ -32,7 +33,7 @@ public final class Statuses {
                 status.news().attempt(),
                 GraphNews.known(status.news()),
                 status.end().map(GraphEnding::new),
-                Optional.empty());
+                Optional.empty(), owner);
     }
 
     /// The status of a node, as users see it.

@@ -15,6 +15,7 @@ import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverOrder;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /// Every message says the same to the master of all jobs as to nodes that run graph jobs.
 class GraphMessagesTest {
+    private static final String USER = "spiffe://shop/client/ada";
     private static final NodeId NODE = new NodeId("one");
     private static final DriverId DRIVER = new DriverId("ranks-00000001", 3);
     private static final MasterSettings SETTINGS = new MasterSettings("file", Map.of("path", "/tmp/records"));
@@ -55,18 +57,19 @@ class GraphMessagesTest {
         List<GraphRequest> requests = Stream.<GraphRequest>concat(
                         Stream.of(
                                 new GraphRequest.Who(),
-                                new GraphRequest.Submit("00000001", SPEC),
-                                new GraphRequest.Jobs("ranks"),
-                                new GraphRequest.Logs("ranks", 7),
-                                new GraphRequest.Workers(),
+                                new GraphRequest.Submit("00000001", SPEC, USER),
+ new GraphRequest.TakeOver("ranks", USER),
+                                new GraphRequest.Jobs("ranks", USER),
+                                new GraphRequest.Logs("ranks", 7, USER),
+                                new GraphRequest.Workers(USER),
                                 new GraphRequest.Register(NODE, 2),
                                 new GraphRequest.Leave(NODE),
                                 new GraphRequest.Allocate(DRIVER, 1, 3, 2, List.of(NODE), true),
-                                new GraphRequest.Report(DRIVER, SPEC, 1, NEWS, List.of("a line"), 5, DriverOrder.PAUSE),
+                                new GraphRequest.Report(DRIVER, SPEC, 1, NEWS, List.of("a line"), 5, DriverOrder.PAUSE, List.of(USER)),
                                 new GraphRequest.Ended(DRIVER, new JobEnd(Optional.empty(), "HYP-GRAPH-003 x"))),
-                        Arrays.stream(JobWish.values()).map(wish -> new GraphRequest.Wish("ranks", wish)))
+                        Arrays.stream(JobWish.values()).map(wish -> new GraphRequest.Wish("ranks", wish, USER)))
                 .toList();
-        requests.forEach(each -> assertEquals(each, GraphRequest.of(each.read())));
+        requests.forEach(each -> assertEquals(each, GraphRequest.of(each.read(), USER)));
         Set<Class<?>> tried = new HashSet<>();
         requests.forEach(each -> tried.add(each.getClass()));
         assertEquals(kinds(GraphRequest.class), tried, "every request");
@@ -83,11 +86,11 @@ class GraphMessagesTest {
                 new GraphAnswer.Elsewhere(Optional.empty()),
                 new GraphAnswer.Leading(9, SETTINGS),
                 new GraphAnswer.Refused("HYP-GRAPH-008 no such job"),
-                new GraphAnswer.Jobs(statuses),
+                new GraphAnswer.Jobs(statuses, Collections.nCopies(statuses.size(), List.of(USER))),
                 new GraphAnswer.Lines(List.of("a line"), 8),
                 new GraphAnswer.Workers(List.of(new WorkerStatus("one", 2, 1, List.of("ranks-00000001")))),
                 new GraphAnswer.Slots(List.of(NODE), 4),
-                new GraphAnswer.Noted(DriverOrder.CANCEL));
+                new GraphAnswer.Noted(DriverOrder.CANCEL, List.of(USER)));
         answers.forEach(each -> assertEquals(each, GraphAnswer.of(each.read())));
         Set<Class<?>> tried = new HashSet<>();
         answers.forEach(each -> tried.add(each.getClass()));

@@ -1,5 +1,6 @@
 package dev.hypha.graph.internal.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,8 +11,12 @@ import dev.hypha.jobs.internal.JobEnding;
 import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobRecord;
 import dev.hypha.jobs.internal.JobState;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +31,7 @@ class RecordFormatTest {
                 .execution(JobSpec.Execution.of(2))
                 .build();
         JobState state = end.map(JobEnding::how).orElse(JobState.PAUSED);
-        return new JobRecord("large", new GraphPlan(spec), state, 23, 20, Instant.EPOCH, end);
+        return new JobRecord("large", new GraphPlan(spec), state, 23, 20, Instant.EPOCH, end, List.of());
     }
 
     private static void assertKept(JobRecord job) {
@@ -70,6 +75,22 @@ class RecordFormatTest {
                 .source("edges", Map.of("path", "~/edges"))
                 .algorithm("wcc", Map.of())
                 .build();
-        assertKept(new JobRecord("old", new GraphPlan(spec), JobState.PAUSED, 1, 1, Instant.EPOCH, Optional.empty()));
+        assertKept(new JobRecord("old", new GraphPlan(spec), JobState.PAUSED, 1, 1, Instant.EPOCH, Optional.empty(), List.of()));
+    }
+
+    private static JobRecord owned(List<String> owner) {
+        JobRecord plain = record(1, Optional.empty());
+        return new JobRecord(plain.id(), plain.plan(), plain.state(), 23, 20, plain.submitted(), plain.end(), owner);
+    }
+
+    @Test
+    void theOwnerKeepsItsFormBehindARecordThatEarlierMastersRead() throws IOException {
+        JobRecord job = owned(List.of("spiffe://shop/client/orders", "spiffe://shop/client/console"));
+        String stored = Files.readString(Path.of("src/test/resources/dev/hypha/graph/record-with-owner-1.hex")).strip();
+        assertEquals(job, RecordFormat.read(ByteBuffer.wrap(HexFormat.of().parseHex(stored))));
+
+        String written = HexFormat.of().formatHex(RecordFormat.write(job).array());
+        assertEquals(stored, written);
+        assertTrue(written.startsWith(HexFormat.of().formatHex(RecordFormat.write(owned(List.of())).array())));
     }
 }

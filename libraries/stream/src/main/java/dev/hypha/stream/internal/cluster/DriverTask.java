@@ -13,6 +13,7 @@ import dev.hypha.jobs.internal.JobKind;
 import dev.hypha.jobs.internal.JobMetrics;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.StorePatience;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.internal.driver.Driver;
 import dev.hypha.stream.internal.plan.Job;
@@ -22,7 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,8 +59,8 @@ public final class DriverTask {
 
     /// Drives the job until it ends, or another driver has it.
     ///
-    /// @param work makes the call of a worker from its start
-    public void run(Supplier<Job> job, Function<String, Call<?>> work) throws InterruptedException {
+    /// @param work makes the call of a worker from the job's owner and its start
+    public void run(Supplier<Job> job, BiFunction<Owner, String, Call<?>> work) throws InterruptedException {
         if (here.enter(master)) {
             try (master;
                     JobMetrics metrics = JobMetrics.of(task.runtime(), plan.name());
@@ -75,9 +76,10 @@ public final class DriverTask {
         }
     }
 
-    private StreamPlan.Ending drive(Supplier<Job> opener, Function<String, Call<?>> work, DriverMetrics metrics)
+    private StreamPlan.Ending drive(Supplier<Job> opener, BiFunction<Owner, String, Call<?>> work, DriverMetrics metrics)
             throws InterruptedException {
         try {
+            Owner owner = master.awaitOwner();
             Job job = StorePatience.ENDLESS.get(opener::get, () -> master.order() == DriverOrder.CANCEL, line -> {
                 note(line);
                 progress = () -> StreamProgress.of(
@@ -85,7 +87,7 @@ public final class DriverTask {
             });
             Driver driver = new Driver(
                     job,
-                    new ClusterWorkerGroup(task, master, plan.staffing(), work),
+                    new ClusterWorkerGroup(task, master, plan.staffing(), start -> work.apply(owner, start)),
                     new Driver.Environment(
                             InstantSource.system(),
                             new SecureRandom(),

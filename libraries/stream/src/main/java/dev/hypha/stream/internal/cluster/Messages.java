@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,7 +10,10 @@ import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobNews;
 import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.MasterRequest;
+import dev.hypha.security.Identity;
 import dev.hypha.stream.internal.data.Json;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// The messages and records of the master of streams, as JSON with a version. The reader names the type; a message only
@@ -23,12 +27,35 @@ public final class Messages {
                     .addAbstractTypeMapping(JobNews.class, StreamPlan.News.class)
                     .addAbstractTypeMapping(JobEnding.class, StreamPlan.Ending.class));
 
-    private record Envelope(int version, String type, Object body) {}
+    private record Envelope(
+            int version,
+            String type,
+            Object body,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> onBehalfOf) {}
 
     private Messages() {}
 
     public static String write(Object message) {
-        return Json.write(new Envelope(VERSION, message.getClass().getSimpleName(), message));
+        return write(message, List.of());
+    }
+
+    /// Writes a message that names the console's user, or the owner of a job. Earlier releases ignore that.
+    public static String write(Object message, List<Identity> onBehalfOf) {
+        List<String> uris = onBehalfOf.stream().map(Identity::uri).toList();
+        return Json.write(new Envelope(VERSION, message.getClass().getSimpleName(), message, uris));
+    }
+
+    /// Those whom a message names.
+    ///
+    /// @throws JobException if it is damaged
+    public static List<Identity> onBehalfOf(String text) {
+        try {
+            List<Identity> named = new ArrayList<>();
+            MAPPER.readTree(text).path("onBehalfOf").forEach(each -> named.add(new Identity(each.asText())));
+            return named;
+        } catch (JsonProcessingException e) {
+            throw new JobException(JobException.Kind.RECORD, "a message cannot be read: " + e.getOriginalMessage());
+        }
     }
 
     /// Reads a message.
@@ -59,6 +86,7 @@ public final class Messages {
             case MasterRequest.Who _,
                     MasterRequest.Submit _,
                     MasterRequest.Change _,
+                    MasterRequest.TakeOver _,
                     MasterRequest.Jobs _,
                     MasterRequest.Logs _,
                     MasterRequest.Workers _ -> true;

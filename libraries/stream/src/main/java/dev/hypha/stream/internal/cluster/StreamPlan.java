@@ -1,7 +1,9 @@
 package dev.hypha.stream.internal.cluster;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.hypha.NodeId;
 import dev.hypha.jobs.internal.JobEnding;
+import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobNews;
 import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.JobState;
@@ -10,7 +12,13 @@ import dev.hypha.stream.Delivery;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamPreview;
 import dev.hypha.stream.StreamProgress;
+import dev.hypha.stream.internal.data.Erasure;
+import dev.hypha.stream.internal.data.Json;
+import dev.hypha.text.Options;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /// A stream job, as the master keeps it.
 ///
@@ -31,6 +39,35 @@ public record StreamPlan(
     @Override
     public boolean isEndless() {
         return true;
+    }
+
+    @Override
+    public boolean isSameWork(JobPlan other) {
+        return other instanceof StreamPlan it && work().equals(it.work());
+    }
+
+    private Map<String, Object> work() {
+        Map<String, Object> work = new HashMap<>(sections(spec));
+        work.keySet().removeIf(key -> Set.of("execution", "resume").contains(Options.bare(key)));
+        return work;
+    }
+
+    private static Map<String, Object> sections(String json) {
+        try {
+            return Erasure.of(Json.MAPPER.readValue(json, Map.class));
+        } catch (JsonProcessingException e) {
+            throw new JobException(JobException.Kind.JOB, "the job is no JSON object: " + e.getOriginalMessage());
+        }
+    }
+
+    @Override
+    public boolean makesCalls() {
+        return true;
+    }
+
+    @Override
+    public StreamPlan withoutOptions() {
+        return new StreamPlan(name, "{}", submission, delivery, staffing, StoreSettings.IN_MEMORY);
     }
 
     @Override

@@ -1,0 +1,133 @@
+package dev.hypha.cli.internal.job;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.graph.GraphCluster;
+import dev.hypha.graph.JobFile;
+import dev.hypha.graph.JobSpec;
+import dev.hypha.graph.SubmittedJob;
+import dev.hypha.stream.StreamCluster;
+import dev.hypha.stream.StreamException;
+import dev.hypha.stream.StreamSpec;
+import dev.hypha.stream.StreamStatus;
+import dev.hypha.stream.SubmittedStream;
+import dev.hypha.testkit.internal.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Jobs belong to those who submit them.
+class JobOwnersTest {
+    private static final String ORDERS = TeamCluster.identity("orders");
+    private static final String OPERATOR = TeamCluster.identity("operator");
+
+    @TempDir
+    private static Path folder;
+
+    private static TeamCluster cluster;
+
+    @BeforeAll
+    static void start() throws IOException {
+        cluster = new TeamCluster(folder);
+        cluster.policy(2);
+        var _ = cluster.node("one");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private static void allowTeams(int version, String... more) throws IOException {
+        String rights = TeamCluster.STREAMS + ", " + TeamCluster.GRAPHS;
+        cluster.policy(version, cluster.team("orders", rights), cluster.team("payroll", rights), String.join("", more));
+    }
+
+    private static SubmittedStream submit(String team, String name) throws Exception {
+        return StreamCluster.submit(cluster.client(team), cluster.stream(name, team));
+    }
+
+    @Test
+    void aStreamCallsWithTheRightsOfItsOwnerUntilAnOperatorTakesItOver() throws Exception {
+        allowTeams(2, TeamCluster.rule("allow", "orders", "functions: [" + Receipts.NAME + "]"));
+        StreamSpec spec = StreamSpec.parse(cluster.streamFile("receipts", "orders", "calls"));
+        SubmittedStream own = StreamCluster.submit(cluster.client("orders"), spec);
+        Await.until(() -> Receipts.LAST_CALLER.get().equals(ORDERS));
+
+        allowTeams(2);
+        assertHas(assertThrows(StreamException.class, own::join).getMessage(), ORDERS + " may not call " + Receipts.NAME);
+        assertHas(cluster.job("operator", "ls").out(), ORDERS);
+
+        assertHas(cluster.job("operator", "take-over", "receipts").out(), "belongs to " + OPERATOR);
+        SubmittedStream taken = StreamCluster.find(cluster.client("operator"), "receipts").orElseThrow();
+        var _ = taken.resume();
+        Await.until(() -> Receipts.LAST_CALLER.get().equals(OPERATOR));
+        assertHas(cluster.job("operator", "status", "receipts", "-o", "json").out(), OPERATOR);
+        var _ = taken.cancel();
+    }
+
+    @Test
+    void aStreamThatIsTakenOverGetsANewDriver() throws Exception {
+        allowTeams(2);
+        for (boolean isPaused : List.of(false, true)) {
+            SubmittedStream own = submit("orders", "moved-" + isPaused);
+            TeamCluster.awaitResults(own);
+            if (isPaused) {
+                var _ = own.pause();
+                var _ = own.awaitRest();
+            }
+            int before = own.status().attempt();
+
+            SubmittedStream taken = StreamCluster.find(cluster.client("operator"), own.id()).orElseThrow();
+            assertEquals(isPaused, taken.takeOver().status().state() == StreamStatus.State.PAUSED);
+            assertTrue(taken.resume().attempt() > before);
+            TeamCluster.awaitResults(taken);
+            var _ = taken.cancel();
+        }
+    }
+
+    @Test
+    void onlyItsOwnerGivesAStreamOtherWork() throws Exception {
+        allowTeams(2);
+        SubmittedStream own = submit("payroll", "daily");
+        var _ = own.pause();
+
+        for (String other : List.of("orders", "operator")) {
+            assertHas(assertThrows(StreamException.class, () -> submit(other, "daily")).getMessage(), "HYP-AUTH-001");
+        }
+        var _ = StreamCluster.find(cluster.client("operator"), "daily").orElseThrow().resume(it -> it.workers(2));
+
+        assertEquals(TeamCluster.identity("payroll"), own.statusWithOwner().owner());
+        var _ = own.cancel();
+    }
+
+    @Test
+    void aPolicyWithoutAVersionRefusesOnlyWhatARuleDenies() throws Exception {
+        allowTeams(1);
+        SubmittedStream own = submit("payroll", "weekly");
+        SubmittedStream others = StreamCluster.find(cluster.client("orders"), "weekly").orElseThrow();
+        assertEquals(StreamStatus.State.PAUSED, others.pause().state());
+
+        allowTeams(1, TeamCluster.rule("deny", "orders", "permissions: [cancel], functions: ['*']"));
+        assertHas(assertThrows(StreamException.class, others::cancel).getMessage(), "HYP-AUTH-001");
+        var _ = own.cancel();
+    }
+
+    @Test
+    void theNameOfAGraphJobMeansOnesOwn() throws Exception {
+        allowTeams(2);
+        JobSpec waiting = JobFile.parse("{name: twin, source: {type: rmat}, algorithm: wcc, execution: {selector: a = b}}");
+        SubmittedJob first = GraphCluster.submit(cluster.client("orders"), waiting);
+        SubmittedJob second = GraphCluster.submit(cluster.client("payroll"), waiting);
+
+        assertEquals(first.id(), GraphCluster.find(cluster.client("orders"), "twin").cancel().id());
+        assertEquals(second.id(), GraphCluster.find(cluster.client("payroll"), "twin").cancel().id());
+    }
+}
