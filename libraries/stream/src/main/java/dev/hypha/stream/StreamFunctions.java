@@ -18,6 +18,7 @@ import dev.hypha.jobs.internal.StoreSettings;
 import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.stream.internal.cluster.DriverTask;
 import dev.hypha.stream.internal.cluster.Messages;
+import dev.hypha.stream.internal.cluster.SpecPaths;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import dev.hypha.stream.internal.cluster.WorkerTask;
 import dev.hypha.stream.internal.state.Archive;
@@ -100,7 +101,9 @@ final class StreamFunctions {
     /// Checks a job where its classes and its store are.
     @DistributedFunction(name = "dev.hypha.stream.check", idempotent = true)
     static String check(String spec, String submission) {
-        try (OpenJob open = new OpenJob(StreamSpec.parse(spec), submission, Optional.empty())) {
+        StreamSpec job = StreamSpec.parse(spec);
+        request().admitCheck(SpecPaths.of(job.values));
+        try (OpenJob open = new OpenJob(job, submission, Optional.empty())) {
             StreamPreview preview = new Resumption(open.get()).preview();
             return Messages.write(new StreamPlan.Checked(preview, open.spec.store.orElse(StoreSettings.IN_MEMORY)));
         }

@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.job;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,12 +17,17 @@ import dev.hypha.stream.StreamStatus;
 import dev.hypha.stream.SubmittedStream;
 import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Jobs belong to those who submit them.
 class JobOwnersTest {
@@ -118,6 +124,64 @@ class JobOwnersTest {
         allowTeams(1, TeamCluster.rule("deny", "orders", "permissions: [cancel], functions: ['*']"));
         assertHas(assertThrows(StreamException.class, others::cancel).getMessage(), "HYP-AUTH-001");
         var _ = own.cancel();
+    }
+
+    private static void assertRefusesPayroll(Executable request) {
+        assertHas(
+                assertThrows(RuntimeException.class, request).getMessage(),
+                ORDERS + " may not use the path " + cluster.folder("payroll"));
+    }
+
+    private static String withFolders(String text) {
+        return text.replace("OWN", cluster.folder("orders").toString()).replace("OTHER", cluster.folder("payroll").toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sources: {in: {type: text, PATH: ' OWN/../payroll/*.log'}}",
+                "sinks: {out: {type: files, path: OTHER}}",
+                "sinks: {counts: {refused_to: OTHER}}",
+                "sinks: {out: {type: postgres, password-file: OTHER/password}}",
+                "sinks: {out: {type: kafka, secret-files: {a: OTHER/key}}}",
+                "state: {type: rocksdb, path: OTHER}",
+                "checkpoint: {store: file, path: OTHER}"
+            })
+    void eachPathOfAStreamNeedsARule(String section) throws Exception {
+        allowTeams(2);
+        StreamSpec spec = StreamSpec.parse(withFolders("{name: paths, program: ticks, " + section + "}"));
+        assertRefusesPayroll(() -> StreamCluster.submit(cluster.client("orders"), spec));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "source: {type: edges, path: 'OTHER/*.csv'}",
+                "source: {type: edges, path: OWN/e, vertices: OTHER/v}",
+                "source: {type: graphalytics, path: OTHER/web}",
+                "source: {type: rmat}, sink: {type: files, path: 'OWN/[a]/../../payroll'}",
+                "source: {type: rmat}, state: {type: disk, path: OTHER}",
+                "source: {type: rmat}, checkpoint: {every: 1, store: file, path: OTHER}"
+            })
+    void eachPathOfAGraphJobNeedsARule(String sections) throws Exception {
+        allowTeams(2);
+        JobSpec spec = JobFile.parse(withFolders("{name: paths, algorithm: wcc, " + sections + "}"));
+        assertRefusesPayroll(() -> GraphCluster.submit(cluster.client("orders"), spec));
+        assertFalse(Files.exists(cluster.folder("payroll").resolve("graph-master")));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege there")
+    void aLinkInAnInputDoesNotLeadOutOfTheOwnersFolder() throws Exception {
+        allowTeams(2);
+        Path edges = Files.createDirectories(cluster.folder("orders").resolve("edges"));
+        Files.writeString(edges.resolve("own.csv"), "1,2\n");
+        JobSpec spec = JobFile.parse("{name: links, algorithm: wcc, source: {type: edges, path: '" + edges + "'}}");
+        assertEquals(2, GraphCluster.submit(cluster.client("orders"), spec).join().vertices());
+
+        Path secret = Files.createDirectories(cluster.folder("payroll")).resolve("all.csv");
+        Files.createSymbolicLink(edges.resolve("other.csv"), Files.writeString(secret, "17,91234\n"));
+        assertRefusesPayroll(GraphCluster.submit(cluster.client("orders"), spec)::join);
     }
 
     @Test

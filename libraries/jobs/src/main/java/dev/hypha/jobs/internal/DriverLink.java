@@ -25,6 +25,7 @@ public final class DriverLink implements AutoCloseable {
 
     private final DriverId id;
     private final JobPlan plan;
+    private final JobKind kind;
     private final Function<List<NodeId>, JobNews> news;
     private final MasterClient client;
     private final InstantSource clock = InstantSource.system();
@@ -53,6 +54,7 @@ public final class DriverLink implements AutoCloseable {
     public DriverLink(DriverId id, JobPlan plan, TaskContext task, JobKind kind, Function<List<NodeId>, JobNews> news) {
         this.id = id;
         this.plan = plan;
+        this.kind = kind;
         this.news = news;
         this.client = new MasterClient(task.runtime(), kind);
         this.teller = new BackgroundLoop("job-reports-" + id.job(), this::tell);
@@ -111,8 +113,17 @@ public final class DriverLink implements AutoCloseable {
         }
     }
 
-    /// Waits until a master has answered the first report, and returns the job's owner.
-    public synchronized Owner awaitOwner() throws InterruptedException {
+    /// Waits until a master has named the job's owner, checks that owner's rights, and returns it. Called by the
+    /// driver's thread.
+    ///
+    /// @throws JobException if the policy refuses the job
+    public Owner awaitAdmission() throws InterruptedException {
+        Owner known = awaitOwner();
+        JobRequest.current(kind).admitRun(id, plan, known);
+        return known;
+    }
+
+    private synchronized Owner awaitOwner() throws InterruptedException {
         while (owner == null) {
             wait();
         }

@@ -5,6 +5,7 @@ import dev.hypha.security.Permission;
 import dev.hypha.security.internal.rights.Action;
 import dev.hypha.security.internal.rights.Need;
 import dev.hypha.security.internal.rights.Owner;
+import java.util.List;
 import java.util.Locale;
 
 /// The table of rights for the jobs of one kind.
@@ -35,6 +36,16 @@ final class JobActions {
         return Action.read(verb, name(job.id())).of(Owner.ofUris(job.owner()));
     }
 
+    private Action using(List<JobPath> paths, Action action) {
+        Action all = action;
+        for (JobPath path : paths) {
+            for (String target : path.targets()) {
+                all = all.needs(Need.toUsePath(serve, target));
+            }
+        }
+        return all;
+    }
+
     private Need toControl() {
         return Need.toControl(serve).formerly(Need.toCall(serve));
     }
@@ -53,14 +64,14 @@ final class JobActions {
     }
 
     Action submit(String id, JobPlan plan) {
-        return Action.change("submit", name(id)).needs(Need.toCall(serve));
+        return using(plan.paths(), Action.change("submit", name(id)).needs(Need.toCall(serve)));
     }
 
     /// Whoever may control a job may rescale it, but only its owner may give it other work.
     ///
     /// @param asker the first of the callers
     Action submitAgain(JobView job, JobPlan plan, Identity asker) {
-        Action action = changing("submit again", job).needs(Need.toCall(serve)).needs(toControl());
+        Action action = using(plan.paths(), changing("submit again", job).needs(Need.toCall(serve)).needs(toControl()));
         boolean isSameWork = job.plan().orElseThrow().isSameWork(plan);
         return isSameWork || Owner.ofUris(job.owner()).includes(asker)
                 ? action
@@ -72,9 +83,10 @@ final class JobActions {
     }
 
     Action takeOver(JobView job) {
-        return changing("take over", job)
+        Action action = changing("take over", job)
                 .needs(Need.of(Permission.ADMINISTER, serve))
                 .needs(Need.toCall(serve));
+        return using(job.plan().orElseThrow().paths(), action);
     }
 
     /// @param function the last part of the name of the function that does it
@@ -88,8 +100,25 @@ final class JobActions {
         return reading("list the savepoints of", job).needs(Need.toSee(serve).formerly(Need.toCall(kind.function("savepoints"))));
     }
 
-    Action startMaster(StoreSettings store) {
-        return Action.change("start", "the master of " + kind.noun() + "s with " + store.text());
+    /// @param paths those of the store that the callers have chosen
+    Action startMaster(List<JobPath> paths) {
+        return using(paths, Action.change("start", "the master of " + kind.noun() + "s"));
+    }
+
+    /// A check opens the stores of a job, and may look at its input.
+    Action check(List<JobPath> paths) {
+        return using(paths, Action.read("check", "a " + kind.noun()));
+    }
+
+    /// What the owner needs whenever a driver begins.
+    Action run(String id, JobPlan plan, Owner owner) {
+        return using(
+                plan.paths(), Action.read("run", name(id)).of(owner).needs(Need.toCall(serve).formerly(Need.NOTHING)));
+    }
+
+    /// @param entry where something below an input leads
+    Action read(String id, String entry, Owner owner) {
+        return Action.read("run", name(id)).of(owner).needs(Need.toUsePath(serve, entry));
     }
 
     /// A client's call of a function that is meant for nodes. A rule for all functions of the kind allows the call

@@ -26,7 +26,7 @@ public record JobCheck(Duration timeout, Duration notice) {
 
     /// Runs a check, and returns its result. An interruption cancels it.
     ///
-    /// @throws JobException if it takes too long
+    /// @throws JobException if it takes too long, or the policy refuses it
     /// @throws CallFailedException if it fails in another way
     public <T> T run(DistributedRuntime runtime, Call<T> check) throws InterruptedException {
         JoinHandle<T> call = runtime.spawn(check.within(timeout));
@@ -46,7 +46,8 @@ public record JobCheck(Duration timeout, Duration notice) {
                                 + late.timeout().toSeconds() + " s: " + reason(late.phase()),
                         Optional.of(late));
             }
-            throw e;
+            Optional<JobException> denial = JobException.denialIn(e.failure());
+            throw denial.isPresent() ? denial.get() : e;
         }
     }
 

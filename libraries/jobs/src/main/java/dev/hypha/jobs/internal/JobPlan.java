@@ -1,5 +1,7 @@
 package dev.hypha.jobs.internal;
 
+import java.util.List;
+
 /// The description of a submitted job. The master needs only this part of it; the rest is for the job's own kind.
 public interface JobPlan {
     /// The name that the user has given to the job. Several jobs may have the same one.
@@ -25,6 +27,9 @@ public interface JobPlan {
     default JobPlan withoutOptions() {
         return this;
     }
+
+    /// All files, folders and places in buckets that the job names.
+    List<JobPath> paths();
 
     /// The store of the job's checkpoints; [StoreSettings#IN_MEMORY] if it makes none.
     StoreSettings checkpoints();

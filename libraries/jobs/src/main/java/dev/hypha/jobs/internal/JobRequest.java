@@ -70,7 +70,26 @@ public final class JobRequest {
 
     /// Admits the start of a master.
     public void admitMaster(StoreSettings store) {
-        admit(actions.startMaster(store));
+        Hosted here = hosted();
+        boolean isChosen = here.configured().isEmpty() && !here.attends().equals(Optional.of(store));
+        admit(actions.startMaster(isChosen ? store.paths() : List.of()));
+    }
+
+    /// Admits the check of a job.
+    public void admitCheck(List<JobPath> paths) {
+        admit(actions.check(paths));
+    }
+
+    /// Admits a driver and its workers by the rights of the job's owner, and by the files of this node.
+    public void admitRun(DriverId driver, JobPlan plan, Owner owner) {
+        if (owner.equals(Owner.UNKNOWN)) {
+            return;
+        }
+        admit(owner.chain(), actions.run(driver.job(), plan, owner));
+        for (JobPath path : plan.paths()) {
+            path.findBelow(entry -> !node.gate().allows(owner.chain(), actions.read(driver.job(), entry, owner)))
+                    .ifPresent(entry -> admit(owner.chain(), actions.read(driver.job(), entry, owner)));
+        }
     }
 
     /// Starts a call that belongs to this node: it has the node's rights, and outlasts this call and its callers.

@@ -5,6 +5,7 @@ import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -45,6 +46,14 @@ public record StoreSettings(String store, Map<String, String> options) {
     /// Whether what is stored outlives the process.
     public boolean isPermanent() {
         return !store.equals(IN_MEMORY.store);
+    }
+
+    /// The files, folders and places in buckets that the options name.
+    public List<JobPath> paths() {
+        return new TreeMap<>(options).entrySet().stream()
+                .filter(each -> each.getKey().equals("path") || each.getKey().endsWith("-file"))
+                .map(each -> JobPath.of(each.getValue().strip()))
+                .toList();
     }
 
     CheckpointStore open() {

@@ -38,6 +38,11 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
     }
 
     @Override
+    public List<JobPath> paths() {
+        return checkpoints.paths();
+    }
+
+    @Override
     public String scope(String job) {
         return "plain/" + job;
     }

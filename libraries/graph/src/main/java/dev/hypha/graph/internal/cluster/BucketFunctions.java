@@ -54,6 +54,7 @@ public final class BucketFunctions {
     /// Returns the section `source`.
     @DistributedFunction(name = "dev.hypha.graph.check-buckets", idempotent = true)
     static Map<String, String> check(JobSpec spec) {
+        JobFunctions.request().admitCheck(new GraphPlan(spec).paths());
         Map<String, String> source = new HashMap<>(spec.source());
         try {
             ObjectStore store = ObjectStore.get();

@@ -39,7 +39,9 @@ import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobMetrics;
+import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.OwnThread;
 import dev.hypha.jobs.internal.StorePatience;
 import java.io.IOException;
@@ -99,6 +101,11 @@ public final class EngineFunctions {
 
     private static JobEnd end(TaskContext task, JobSpec spec, DriverReports reports) throws InterruptedException {
         DriverLink master = reports.link();
+        try {
+            var _ = master.awaitAdmission();
+        } catch (JobException refusal) {
+            return GraphEnding.of(new GraphPlan(spec).ended(JobState.FAILED, refusal.reason()));
+        }
         try (OpenStore store = StorePatience.OF_DRIVERS.get(
                 () -> OpenStore.of(spec, master.id().job()),
                 () -> master.order() == DriverOrder.CANCEL,

@@ -5,10 +5,18 @@ import dev.hypha.graph.JobEnd;
 import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.MasterSettings;
 import dev.hypha.jobs.internal.JobEnding;
+import dev.hypha.jobs.internal.JobPath;
 import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.spi.internal.ObjectPath;
+import dev.hypha.text.internal.FileSet;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /// A submitted graph job.
 ///
@@ -41,6 +49,33 @@ public record GraphPlan(JobSpec spec) implements JobPlan {
         return spec.checkpoint().every() == 0
                 ? StoreSettings.IN_MEMORY
                 : new StoreSettings(spec.checkpoint().store(), spec.checkpoint().options());
+    }
+
+    @Override
+    public List<JobPath> paths() {
+        List<JobPath> paths = new ArrayList<>(checkpoints().paths());
+        String source = spec.source().getOrDefault("path", "");
+        if ("graphalytics".equals(spec.source().get("type"))) {
+            String base = ObjectPath.is(source) ? source : Path.of(source).toString();
+            Stream.of(".e", ".v").forEach(suffix -> paths.add(input(base + suffix)));
+        } else {
+            given(source, spec.source().getOrDefault("vertices", "")).forEach(each -> paths.add(input(each)));
+        }
+        given(spec.sink().getOrDefault("path", ""), spec.state().path()).forEach(each -> paths.add(JobPath.of(each)));
+        return paths;
+    }
+
+    private static Stream<String> given(String... paths) {
+        return Stream.of(paths).filter(each -> !each.isEmpty());
+    }
+
+    private static JobPath input(String path) {
+        try {
+            FileSet files = FileSet.of(path);
+            return JobPath.input(files.top(), files.pattern().map(Object::toString));
+        } catch (PatternSyntaxException e) {
+            return JobPath.input(path, Optional.empty()); // workers take it literally too
+        }
     }
 
     @Override

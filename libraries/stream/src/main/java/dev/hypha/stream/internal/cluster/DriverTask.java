@@ -9,6 +9,7 @@ import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobKind;
 import dev.hypha.jobs.internal.JobMetrics;
 import dev.hypha.jobs.internal.JobState;
@@ -79,7 +80,7 @@ public final class DriverTask {
     private StreamPlan.Ending drive(Supplier<Job> opener, BiFunction<Owner, String, Call<?>> work, DriverMetrics metrics)
             throws InterruptedException {
         try {
-            Owner owner = master.awaitOwner();
+            Owner owner = master.awaitAdmission();
             Job job = StorePatience.ENDLESS.get(opener::get, () -> master.order() == DriverOrder.CANCEL, line -> {
                 note(line);
                 progress = () -> StreamProgress.of(
@@ -102,6 +103,8 @@ public final class DriverTask {
                     driver.phase() == StreamProgress.Phase.DONE ? JobState.DONE : JobState.CANCELLED,
                     "",
                     driver.progress());
+        } catch (JobException refusal) {
+            return plan.ended(JobState.FAILED, refusal.reason());
         } catch (RuntimeException | Error e) {
             ExecutionFailure failure = ExecutionFailure.of("the driver on " + task.node(), e);
             if (failure.why() == ExecutionFailure.Cause.LOST

@@ -1,10 +1,9 @@
 package dev.hypha.stream.internal.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.hypha.NodeId;
 import dev.hypha.jobs.internal.JobEnding;
-import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobNews;
+import dev.hypha.jobs.internal.JobPath;
 import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.StoreSettings;
@@ -12,13 +11,13 @@ import dev.hypha.stream.Delivery;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamPreview;
 import dev.hypha.stream.StreamProgress;
-import dev.hypha.stream.internal.data.Erasure;
-import dev.hypha.stream.internal.data.Json;
 import dev.hypha.text.Options;
+import dev.hypha.text.YamlValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A stream job, as the master keeps it.
 ///
@@ -47,17 +46,19 @@ public record StreamPlan(
     }
 
     private Map<String, Object> work() {
-        Map<String, Object> work = new HashMap<>(sections(spec));
+        Map<String, Object> work = new HashMap<>(sections());
         work.keySet().removeIf(key -> Set.of("execution", "resume").contains(Options.bare(key)));
         return work;
     }
 
-    private static Map<String, Object> sections(String json) {
-        try {
-            return Erasure.of(Json.MAPPER.readValue(json, Map.class));
-        } catch (JsonProcessingException e) {
-            throw new JobException(JobException.Kind.JOB, "the job is no JSON object: " + e.getOriginalMessage());
-        }
+    /// Reads the job as its workers do.
+    private Map<String, Object> sections() {
+        return YamlValues.read(spec, "the job", spec.length(), _ -> {}).orElse(Map.of());
+    }
+
+    @Override
+    public List<JobPath> paths() {
+        return Stream.concat(SpecPaths.of(sections()).stream(), checkpoints.paths().stream()).distinct().toList();
     }
 
     @Override
