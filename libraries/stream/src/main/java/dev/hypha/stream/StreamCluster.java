@@ -7,6 +7,7 @@ import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.jobs.internal.JobCheck;
 import dev.hypha.jobs.internal.JobException;
+import dev.hypha.jobs.internal.JobUser;
 import dev.hypha.jobs.internal.JobView;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterClient;
@@ -15,6 +16,7 @@ import dev.hypha.jobs.internal.NodeSlots;
 import dev.hypha.jobs.internal.StoreSettings;
 import dev.hypha.spi.StableHash;
 import dev.hypha.stream.internal.cluster.Messages;
+import dev.hypha.stream.internal.cluster.SpecPaths;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -88,7 +90,11 @@ public final class StreamCluster {
             placement = Placement.ANY; // the node reports it with the other mistakes
         }
         Call<String> check = StreamFunctionsCalls.check(spec.json(), submission).on(placement);
-        return Messages.read(ask(() -> JobCheck.DEFAULT.run(runtime, check)), StreamPlan.Checked.class);
+        String checked = ask(() -> {
+            JobUser.admitCheck(runtime, StreamKind.STREAM, SpecPaths.of(spec.values));
+            return JobCheck.DEFAULT.run(runtime, check);
+        });
+        return Messages.read(checked, StreamPlan.Checked.class);
     }
 
     /// Finds a job by its id or name.

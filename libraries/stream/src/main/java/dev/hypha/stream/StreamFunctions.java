@@ -15,6 +15,7 @@ import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.MasterTask;
 import dev.hypha.jobs.internal.NodeHeartbeat;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.security.Identity;
 import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.stream.internal.cluster.DriverTask;
 import dev.hypha.stream.internal.cluster.Messages;
@@ -174,5 +175,11 @@ final class StreamFunctions {
         try (OpenJob open = OpenJob.of(Messages.read(plan, StreamPlan.class), new Owner(Messages.onBehalfOf(plan)))) {
             WorkerTask.run(TaskContext.current(), open.spec.name, open, Messages.read(start, WorkerTask.Start.class));
         }
+    }
+
+    /// Decides for the console's user what the arguments of other functions have no place to ask.
+    @DistributedFunction(name = "dev.hypha.stream.admit", idempotent = true)
+    static void admitAhead(String user, boolean startsMaster, List<String> paths) {
+        request().behind(Optional.of(new Identity(user))).admitAhead(startsMaster, paths);
     }
 }

@@ -16,6 +16,7 @@ import dev.hypha.security.Identity;
 import dev.hypha.stream.internal.cluster.Messages;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 
 /// Streams as a kind of job.
@@ -65,6 +66,11 @@ final class StreamKind implements JobKind {
     @Override
     public Call<?> startMaster(StoreSettings settings) {
         return StreamFunctionsCalls.startMaster(Messages.write(settings));
+    }
+
+    @Override
+    public Call<?> admitAhead(String user, boolean startsMaster, List<String> paths) {
+        return StreamFunctionsCalls.admitAhead(user, startsMaster, paths);
     }
 
     @Override

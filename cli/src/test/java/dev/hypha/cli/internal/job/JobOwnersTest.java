@@ -160,7 +160,7 @@ class JobOwnersTest {
                 "source: {type: edges, path: OWN/e, vertices: OTHER/v}",
                 "source: {type: graphalytics, path: OTHER/web}",
                 "source: {type: rmat}, sink: {type: files, path: 'OWN/[a]/../../payroll'}",
-                "source: {type: rmat}, state: {type: disk, path: OTHER}",
+                "source: {type: rmat}, state: {type: rocksdb, path: OTHER}",
                 "source: {type: rmat}, checkpoint: {every: 1, store: file, path: OTHER}"
             })
     void eachPathOfAGraphJobNeedsARule(String sections) throws Exception {

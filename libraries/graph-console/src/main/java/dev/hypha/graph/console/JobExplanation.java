@@ -3,6 +3,7 @@ package dev.hypha.graph.console;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.JobStatus;
+import dev.hypha.graph.OwnedJob;
 import java.util.Optional;
 
 /// Sentences that say whether a graph job moves, and what a crash would cost.
@@ -16,7 +17,7 @@ public record JobExplanation(String state, Optional<String> crash) {
     /// @param waitsFor the answer of [dev.hypha.graph.SubmittedJob#waitsFor]
     /// @return the explanation
     public static JobExplanation of(JobStatus status, Optional<String> waitsFor) {
-        JobRow job = JobRow.of(status);
+        JobRow job = JobRow.of(new OwnedJob(status, ""));
         JobRow.JobPosition at = job.progress();
         String state = switch (job.state()) {
             case DONE -> "It is done after " + Finding.text(at.superstep(), "superstep") + ".";

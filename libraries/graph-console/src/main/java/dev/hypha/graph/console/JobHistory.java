@@ -2,6 +2,7 @@ package dev.hypha.graph.console;
 
 import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.JobStatus;
+import dev.hypha.graph.OwnedJob;
 import dev.hypha.graph.SubmittedJob;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,7 @@ final class JobHistory {
     private List<JobPoint> points = new ArrayList<>();
     private Duration spacing = Duration.ofMillis(400);
     private JobStatus status;
+    private String owner = "";
     private Instant moved = Instant.now();
 
     record JobPoint(Instant at, long superstep, Optional<Long> checkpointed, long active, long messages) {}
@@ -43,7 +45,9 @@ final class JobHistory {
     /// Records a status and the lines of the log.
     ///
     /// @return what is worth an event, each as the end of a sentence
-    synchronized List<String> update(JobStatus now, List<String> lines) {
+    synchronized List<String> update(OwnedJob latest, List<String> lines) {
+        JobStatus now = latest.status();
+        owner = latest.owner();
         JobStatus before = status;
         status = now;
         JobProgress progress = now.news().progress();
@@ -64,6 +68,10 @@ final class JobHistory {
                     + now.state().name().toLowerCase(Locale.ROOT));
         }
         return news;
+    }
+
+    synchronized OwnedJob owned() {
+        return new OwnedJob(status, owner);
     }
 
     /// @return the recoveries that are new

@@ -15,7 +15,11 @@ import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.graph.JobWish;
 import dev.hypha.graph.MasterSettings;
+import dev.hypha.graph.OwnedJob;
+import dev.hypha.graph.SubmittedJob;
 import dev.hypha.graph.WorkerStatus;
+import dev.hypha.jobs.internal.JobException;
+import dev.hypha.jobs.internal.JobUser;
 import dev.hypha.security.Permission;
 import java.util.List;
 import java.util.Locale;
@@ -26,8 +30,8 @@ import java.util.function.Function;
 
 /// The routes of graph jobs.
 ///
-/// The console checks the user and then calls with its own rights. A master or a job that ran on behalf of a user would
-/// stop when that user is removed from the policy.
+/// The console checks the user by its own policy. Each request then names the user to the node that carries it out,
+/// which decides by the nodes' policy, and makes the user the owner.
 final class JobRoutes {
     /// The functions that `hypha job` calls, so that a user needs the same rights here.
     private static final String SERVE = "dev.hypha.graph.serve";
@@ -72,8 +76,9 @@ final class JobRoutes {
     List<Route> routes() {
         return List.of(
                 Route.get("/jobs", "Lists graph jobs, unfinished ones first.")
+                        .forAnyUser()
                         .query(NAME, STATE, QueryParameter.LIMIT)
-                        .answers(JobList.class, this::list),
+                        .answers(JobList.class, translated(this::list)),
                 changing("/jobs", "Starts the job of a job file, in YAML or JSON.")
                         .body(String.class)
                         .keyed()
@@ -85,7 +90,7 @@ final class JobRoutes {
                         "",
                         "Returns the state and the progress of a job.",
                         JobRow.class,
-                        job -> JobRow.of(job.status())),
+                        job -> JobRow.of(job.owned())),
                 reading(
                         "/explain",
                         "Says whether a job moves, and what a crash would cost.",
@@ -105,8 +110,12 @@ final class JobRoutes {
                 wish(JobWish.PAUSE, "Pauses a job after the current superstep."),
                 wish(JobWish.RESUME, "Resumes a job that is paused, has failed or was cancelled."),
                 wish(JobWish.CANCEL, "Ends a job without results."),
+                Route.post("/jobs/{id}/take-over", "Makes the user the owner of a job.")
+                        .needs(Permission.ADMINISTER, SERVE)
+                        .answers(JobRow.class, translated(request -> changed(request, "took over", watch.find(request.path("id")).job().takeOver()))),
                 Route.get("/job-workers", "Lists the nodes that run workers of jobs, and their slots.")
-                        .answers(JobWorkers.class, translated(_ -> new JobWorkers(GraphCluster.workers(runtime)))),
+                        .forAnyUser()
+                        .answers(JobWorkers.class, translated(this::workers)),
                 Route.post("/job-master", "Starts a master of jobs with a store, if there is none.")
                         .needs(Permission.CALL, START_MASTER)
                         .body(MasterStore.class)
@@ -120,33 +129,61 @@ final class JobRoutes {
     private <T extends Record> Route reading(
             String path, String summary, Class<T> answer, Function<JobHistory, T> view) {
         return Route.get("/jobs/{id}" + path, summary)
-                .answers(answer, translated(request -> view.apply(watch.find(request.path("id")))));
+                .forAnyUser()
+                .answers(answer, translated(request -> {
+                    String id = request.path("id");
+                    return view.apply(readsAll(request) ? watch.find(id) : watch.ask(id));
+                }));
+    }
+
+    /// Whether the console's copy may answer a user. For other users, the master says what they see.
+    private static boolean readsAll(ApiRequest request) {
+        try {
+            request.user().require(Permission.READ_STATE, SERVE);
+            return true;
+        } catch (ApiException denied) {
+            try {
+                request.user().require(Permission.CALL, SERVE);
+                return false;
+            } catch (ApiException alsoDenied) {
+                throw denied;
+            }
+        }
+    }
+
+    private JobWorkers workers(ApiRequest request) throws InterruptedException {
+        var _ = readsAll(request);
+        return new JobWorkers(GraphCluster.workers(runtime));
     }
 
     private Route wish(JobWish wish, String summary) {
         String verb = wish.name().toLowerCase(Locale.ROOT);
         return changing("/jobs/{id}/" + verb, summary).answers(JobRow.class, translated(request -> {
-            JobStatus status = watch.find(request.path("id")).job().request(wish);
+            SubmittedJob job = watch.find(request.path("id")).job();
+            JobStatus status = job.request(wish);
             if (wish.isTooLateFor(status.state())) {
                 throw ApiException.Kind.CONFLICT.because(
                         "the job " + status.id() + " has ended already: " + status.line());
             }
-            return changed(request, "asked to " + verb, status);
+            return changed(request, "asked to " + verb, new OwnedJob(status, job.statusWithOwner().owner()));
         }));
     }
 
-    private JobList list(ApiRequest request) {
+    private JobList list(ApiRequest request) throws InterruptedException {
         List<JobStatus.State> states = request.get(STATE);
         String name = request.get(NAME).toLowerCase(Locale.ROOT);
-        List<JobStatus> found = watch.jobs().stream()
-                .map(JobHistory::status)
+        Optional<List<String>> seen = readsAll(request)
+                ? Optional.empty()
+                : Optional.of(GraphCluster.jobs(runtime).stream().map(JobStatus::id).toList());
+        List<JobRow> found = watch.jobs().stream()
+                .map(job -> JobRow.of(job.owned()))
+                .filter(job -> seen.map(ids -> ids.contains(job.id())).orElse(true))
                 .filter(job -> (states.isEmpty() || states.contains(job.state()))
                         && job.name().toLowerCase(Locale.ROOT).contains(name))
                 .toList();
         return new JobList(
                 found.stream()
                         .limit(request.get(QueryParameter.LIMIT))
-                        .map(JobRow::of)
                         .toList(),
                 found.size(),
                 watch.stale());
@@ -156,12 +193,13 @@ final class JobRoutes {
         JobSpec spec = JobFile.parse(request.text());
         String key = request.idempotencyKey().orElseGet(() -> UUID.randomUUID().toString());
         return changed(
-                request, "submitted", GraphCluster.submit(runtime, spec, key).status());
+                request, "submitted", GraphCluster.submit(runtime, spec, key).statusWithOwner());
     }
 
-    private JobRow changed(ApiRequest request, String verb, JobStatus status) throws InterruptedException {
+    private JobRow changed(ApiRequest request, String verb, OwnedJob job) throws InterruptedException {
+        JobStatus status = job.status();
         events.add("jobs/" + status.id(), request.user().identity() + " " + verb + " the job " + status.name());
-        return JobRow.of(watch.record(status, System.nanoTime()).status());
+        return JobRow.of(watch.record(job, System.nanoTime()).owned());
     }
 
     private static JobCheck check(ApiRequest request) {
@@ -183,12 +221,15 @@ final class JobRoutes {
         return new JobWorkers(GraphCluster.workers(runtime));
     }
 
-    /// Gives the errors of graph jobs their HTTP statuses.
+    /// Makes the requests of a handler for its user, and gives their errors HTTP statuses.
     private static <T extends Record> Route.Handler<T> translated(Route.Handler<T> handler) {
         return request -> {
             try {
-                return handler.handle(request);
+                return JobUser.call(request.user().identity(), () -> handler.handle(request));
             } catch (GraphException e) {
+                JobException.denial(e).ifPresent(why -> {
+                    throw ApiException.Kind.DENIED.because(why);
+                });
                 ApiException.Kind kind = switch (e.kind()) {
                     case SPECIFICATION, SOURCE, SINK -> ApiException.Kind.INVALID;
                     case MASTER -> ApiException.Kind.UNAVAILABLE;

@@ -4,6 +4,7 @@ import dev.hypha.graph.JobEnd;
 import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.JobResult;
 import dev.hypha.graph.JobStatus;
+import dev.hypha.graph.OwnedJob;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +23,8 @@ record JobRow(
         List<String> workers,
         JobPosition progress,
         Optional<JobTotals> result,
-        Optional<String> failure) {
+        Optional<String> failure,
+        Optional<String> owner) {
     /// @param aggregated null for a value that is not finite, which JSON cannot express
     /// @param checkpointed the superstep of the last checkpoint
     record JobPosition(
@@ -45,7 +47,8 @@ record JobRow(
             int recoveries,
             int checkpoints) {}
 
-    static JobRow of(JobStatus job) {
+    static JobRow of(OwnedJob owned) {
+        JobStatus job = owned.status();
         JobStatus.News news = job.news();
         return new JobRow(
                 job.id(),
@@ -66,7 +69,8 @@ record JobRow(
                                 it.bytesSent(),
                                 it.recoveries(),
                                 it.checkpoints())),
-                job.end().map(JobEnd::failure).filter(it -> !it.isEmpty()));
+                job.end().map(JobEnd::failure).filter(it -> !it.isEmpty()),
+                Optional.of(owned.owner()).filter(it -> !it.isEmpty()));
     }
 
     /// The result overrides the driver's last report, which may be from before the last superstep.

@@ -7,6 +7,7 @@ import dev.hypha.console.spi.Finding;
 import dev.hypha.core.TaskQuery;
 import dev.hypha.graph.GraphCluster;
 import dev.hypha.graph.JobStatus;
+import dev.hypha.graph.OwnedJob;
 import dev.hypha.graph.SubmittedJob;
 import dev.hypha.graph.internal.cluster.GraphMaster;
 import dev.hypha.jobs.internal.MasterRequest;
@@ -46,15 +47,16 @@ final class JobWatch implements MasterWatch.Source {
 
     @Override
     public void refresh(long askedNanos) throws InterruptedException {
-        for (JobStatus status : master.jobs(new MasterRequest.Jobs(""))) {
-            JobHistory unusedJob = record(status, askedNanos);
+        for (OwnedJob job : master.jobsWithOwners(new MasterRequest.Jobs(""))) {
+            JobHistory unusedJob = record(job, askedNanos);
         }
     }
 
     /// Records a status, and fetches the job's log if it may have grown.
     ///
     /// @param askedNanos when the status was asked for; an answer to an earlier question does not replace it
-    JobHistory record(JobStatus status, long askedNanos) throws InterruptedException {
+    JobHistory record(OwnedJob owned, long askedNanos) throws InterruptedException {
+        JobStatus status = owned.status();
         @Nullable JobHistory known = copy.job(status.id()).orElse(null);
         SubmittedJob job = known == null ? GraphCluster.find(runtime, status.id()) : known.job();
         boolean isUnchanged =
@@ -62,7 +64,7 @@ final class JobWatch implements MasterWatch.Source {
         List<String> log = isUnchanged ? List.of() : job.log(0).lines();
         return copy.record(status.id(), askedNanos, before -> {
             JobHistory history = before.orElseGet(() -> new JobHistory(job, status));
-            for (String news : history.update(status, log)) {
+            for (String news : history.update(owned, log)) {
                 events.add("jobs/" + status.id(), "the job " + status.name() + " " + news);
             }
             return history;
@@ -86,12 +88,17 @@ final class JobWatch implements MasterWatch.Source {
         if (known != null) {
             return known;
         }
+        return ask(job);
+    }
+
+    /// Finds a job among those that the master lets the user see.
+    JobHistory ask(String job) throws InterruptedException {
         long asked = System.nanoTime();
         if (GraphCluster.jobs(runtime).stream()
                 .noneMatch(each -> each.id().equals(job) || each.name().equals(job))) {
             throw ApiException.Kind.NOT_FOUND.because("there is no job '" + job + "'; GET /jobs lists all");
         }
-        return record(GraphCluster.find(runtime, job).status(), asked);
+        return record(GraphCluster.find(runtime, job).statusWithOwner(), asked);
     }
 
     /// Why the copy is old, if it is.

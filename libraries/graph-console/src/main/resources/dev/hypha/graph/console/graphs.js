@@ -36,6 +36,7 @@ export default function Job({ url }) {
           Workers: job.workers.join(", "),
           Driver: job.driver && `number ${job.attempt} on ${job.driver}`,
           Graph: job.result && `${count(job.result.vertices)} vertices, ${count(job.result.edges)} edges`,
+          Owner: job.owner,
           Submitted: date(job.submitted),
           Id: job.id,
         }} />

@@ -61,8 +61,15 @@ public final class JobException extends RuntimeException {
 
     /// Whether a failure, or its cause, is a refusal by the policy.
     public static boolean isDenial(Throwable failure) {
+        return denial(failure).isPresent();
+    }
+
+    /// Why the policy refuses, without codes, if that is the reason of a failure or of its cause.
+    public static Optional<String> denial(Throwable failure) {
         return (failure instanceof JobException ? failure : failure.getCause()) instanceof JobException it
-                && it.reason().startsWith(DENIAL);
+                        && it.reason().startsWith(DENIAL)
+                ? Optional.of(it.reason().substring(DENIAL.length()))
+                : Optional.empty();
     }
 
     /// Restores the refusal of another node, which sends only the message. Its code tells the kind.

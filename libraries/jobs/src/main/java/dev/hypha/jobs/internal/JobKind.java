@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.Placement;
 import dev.hypha.security.Identity;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -38,6 +39,9 @@ public interface JobKind {
     ///
     /// @param user the console's user for whom it is made
     Question<?> ask(MasterRequest request, Optional<Identity> user);
+
+    /// Lets any node decide by [JobRequest#admitAhead].
+    Call<?> admitAhead(String user, boolean startsMaster, List<String> paths);
 
     /// Starts a master on a node.
     Call<?> startMaster(StoreSettings settings);

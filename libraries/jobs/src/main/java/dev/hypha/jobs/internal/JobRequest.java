@@ -80,6 +80,12 @@ public final class JobRequest {
         admit(actions.check(paths));
     }
 
+    /// Admits the start of a master, or a check, that the console is about to ask for with its own rights.
+    public void admitAhead(boolean startsMaster, List<String> texts) {
+        List<JobPath> paths = texts.stream().map(JobPath::of).toList();
+        admit(startsMaster ? actions.startMaster(paths) : actions.check(paths));
+    }
+
     /// Admits a driver and its workers by the rights of the job's owner, and by the files of this node.
     public void admitRun(DriverId driver, JobPlan plan, Owner owner) {
         if (owner.equals(Owner.UNKNOWN)) {

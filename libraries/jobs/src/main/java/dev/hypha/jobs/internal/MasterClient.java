@@ -234,8 +234,11 @@ public final class MasterClient {
     public void ensure(StoreSettings beside, Duration patience) throws InterruptedException {
         View view = settled(patience);
         Optional<Leader> leader = view.leader();
-        if (leader.isEmpty()) {
-            start(view.attended().filter(StoreSettings::isPermanent).orElse(beside), patience);
+        Optional<StoreSettings> known = view.attended().filter(StoreSettings::isPermanent);
+        if (leader.isEmpty() && known.isPresent()) {
+            launch(known.get(), patience);
+        } else if (leader.isEmpty()) {
+            start(beside, patience);
         } else if (beside.isPermanent() && !leader.get().settings().isPermanent()) {
             LOG.warn(
                     "the master on {} keeps its records of jobs in its memory, and not beside the job's checkpoints"
@@ -249,6 +252,11 @@ public final class MasterClient {
     ///
     /// @throws JobException if none does
     public void start(StoreSettings settings, Duration patience) throws InterruptedException {
+        JobUser.admitAhead(runtime, kind, true, settings.paths());
+        launch(settings, patience);
+    }
+
+    private void launch(StoreSettings settings, Duration patience) throws InterruptedException {
         if (runtime.spawn(kind.startMaster(settings).within(patience)).outcome() instanceof Outcome.Failed<?> failed) {
             if (failed.failure() instanceof Failure.Threw threw) {
                 throw JobException.denialIn(threw).orElseGet(() -> new JobException(

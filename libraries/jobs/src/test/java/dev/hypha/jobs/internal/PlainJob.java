@@ -74,6 +74,11 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
         }
 
         @Override
+        public Call<?> admitAhead(String user, boolean startsMaster, List<String> paths) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public Call<?> invite(StoreSettings settings) {
             throw new UnsupportedOperationException();
         }

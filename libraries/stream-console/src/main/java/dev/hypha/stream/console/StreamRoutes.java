@@ -8,13 +8,16 @@ import dev.hypha.console.spi.ConsolePart;
 import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.Route;
 import dev.hypha.jobs.internal.JobException;
+import dev.hypha.jobs.internal.JobUser;
 import dev.hypha.security.Permission;
+import dev.hypha.stream.OwnedStream;
 import dev.hypha.stream.StreamCluster;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamSpec;
 import dev.hypha.stream.StreamStatus;
 import dev.hypha.stream.StreamStatus.State;
 import dev.hypha.stream.SubmittedStream;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,10 +25,11 @@ import java.util.UUID;
 
 /// The routes of streams.
 ///
-/// A user needs the right to call the functions that `hypha job` calls for the same purpose. The console then calls
-/// with its own rights, so that a stream outlasts the removal of that user from the policy.
+/// A user needs the right to call the functions that `hypha job` calls for the same purpose. Each request then names
+/// the user to the node that carries it out, which decides by its own policy, and makes the user the owner.
 final class StreamRoutes {
     private static final String FUNCTIONS = "dev.hypha.stream.";
+    private static final String SERVE = FUNCTIONS + "serve";
 
     private static final QueryParameter<String> NAME =
             QueryParameter.text("name", "A part of the stream's name, in any letter case.");
@@ -94,17 +98,17 @@ final class StreamRoutes {
                         .body(String.class)
                         .keyed()
                         .answers(StreamRow.class, translated(this::submit)),
-                Route.get("/streams", "Lists streams, unfinished ones first.")
+                seeing("/streams", "Lists streams, unfinished ones first.")
                         .query(NAME, STATE, QueryParameter.LIMIT)
-                        .answers(StreamList.class, this::list),
-                Route.get("/streams/{id}", "Returns the state of a stream, its steps, and what it waits for.")
+                        .answers(StreamList.class, translated(this::list)),
+                seeing("/streams/{id}", "Returns the state of a stream, its steps, and what it waits for.")
                         .answers(
-                                StreamRow.class, translated(request -> StreamRow.of(watch.status(request.path("id"))))),
-                Route.get("/streams/{id}/logs", "Returns the log of a stream.")
+                                StreamRow.class, translated(this::status)),
+                seeing("/streams/{id}/logs", "Returns the log of a stream.")
                         .answers(
                                 StreamLogs.class,
                                 translated(request ->
-                                        new StreamLogs(job(request).log(0).lines()))),
+                                        new StreamLogs(seen(request).log(0).lines()))),
                 calling("serve", "/streams/{id}/pause", "Asks a stream to store its state and pause.")
                         .answers(StreamRow.class, translated(this::pause)),
                 calling("serve", "/streams/{id}/resume", "Resumes a paused, failed or cancelled stream.")
@@ -112,11 +116,14 @@ final class StreamRoutes {
                         .answers(StreamRow.class, translated(this::resume)),
                 calling("serve", "/streams/{id}/cancel", "Asks a stream to store its state and end.")
                         .answers(StreamRow.class, translated(this::cancel)),
-                Route.get("/streams/{id}/savepoints", "Lists the savepoints in the store of a stream.")
+                Route.post("/streams/{id}/take-over", "Makes the user the owner of a stream.")
+                        .needs(Permission.ADMINISTER, SERVE)
+                        .answers(StreamRow.class, translated(this::takeOver)),
+                seeing("/streams/{id}/savepoints", "Lists the savepoints in the store of a stream.")
                         .answers(
                                 Savepoints.class,
                                 translated(
-                                        request -> new Savepoints(job(request).savepoints()))),
+                                        request -> new Savepoints(seen(request).savepoints()))),
                 calling("savepoint", "/streams/{id}/savepoints", "Copies the newest checkpoint under a name.")
                         .body(SavepointName.class)
                         .answers(Savepoint.class, translated(this::save)),
@@ -126,6 +133,40 @@ final class StreamRoutes {
 
     private static Route.Builder calling(String function, String path, String summary) {
         return Route.post(path, summary).needs(Permission.CALL, FUNCTIONS + function);
+    }
+
+    /// Begins a route whose handler calls [#readsAll].
+    private static Route.Builder seeing(String path, String summary) {
+        return Route.get(path, summary).forAnyUser();
+    }
+
+    /// Whether the console's copy may answer a user. For other users, the master says what they see.
+    private static boolean readsAll(ApiRequest request) {
+        try {
+            request.user().require(Permission.READ_STATE, SERVE);
+            return true;
+        } catch (ApiException denied) {
+            try {
+                request.user().require(Permission.CALL, SERVE);
+                return false;
+            } catch (ApiException alsoDenied) {
+                throw denied;
+            }
+        }
+    }
+
+    private SubmittedStream seen(ApiRequest request) throws InterruptedException {
+        var _ = readsAll(request);
+        return job(request);
+    }
+
+    private StreamRow status(ApiRequest request) throws InterruptedException {
+        return StreamRow.of(readsAll(request) ? watch.status(request.path("id")) : job(request).statusWithOwner());
+    }
+
+    private StreamRow takeOver(ApiRequest request) throws InterruptedException {
+        SubmittedStream job = job(request);
+        return changed(request, "took over", job, job.takeOver().status());
     }
 
     private SubmittedStream job(ApiRequest request) throws InterruptedException {
@@ -141,14 +182,14 @@ final class StreamRoutes {
         return job;
     }
 
-    private StreamList list(ApiRequest request) {
+    private StreamList list(ApiRequest request) throws InterruptedException {
         List<State> states = request.get(STATE);
         String name = request.get(NAME).toLowerCase(Locale.ROOT);
-        List<StreamRow> found = watch.streams().stream()
-                .map(ObservedStream::status)
+        List<StreamRow> found = (readsAll(request) ? watch.owned() : StreamCluster.jobsWithOwners(runtime)).stream()
+                .sorted(Comparator.comparing(OwnedStream::status, StreamWatch.ORDER))
+                .map(StreamRow::of)
                 .filter(job -> states.isEmpty() || states.contains(job.state()))
                 .filter(job -> job.name().toLowerCase(Locale.ROOT).contains(name))
-                .map(StreamRow::of)
                 .toList();
         return new StreamList(
                 found.stream().limit(request.get(QueryParameter.LIMIT)).toList(), found.size(), watch.stale());
@@ -157,22 +198,18 @@ final class StreamRoutes {
     private StreamRow submit(ApiRequest request) throws InterruptedException {
         request.user().require(Permission.CALL, FUNCTIONS + "check");
         String key = request.idempotencyKey().orElseGet(() -> UUID.randomUUID().toString());
-        return changed(
-                request,
-                "submitted",
-                StreamCluster.submit(runtime, StreamSpec.parse(request.text()), key)
-                        .status());
+        SubmittedStream job = StreamCluster.submit(runtime, StreamSpec.parse(request.text()), key);
+        return changed(request, "submitted", job, job.status());
     }
 
     private StreamRow pause(ApiRequest request) throws InterruptedException {
-        return changed(request, "asked to pause", job(request).pause());
+        SubmittedStream job = job(request);
+        return changed(request, "asked to pause", job, job.pause());
     }
 
     private StreamRow cancel(ApiRequest request) throws InterruptedException {
-        return changed(
-                request,
-                "asked to cancel",
-                jobUnless(request, State.DONE, State.FAILED).cancel());
+        SubmittedStream job = jobUnless(request, State.DONE, State.FAILED);
+        return changed(request, "asked to cancel", job, job.cancel());
     }
 
     private StreamRow resume(ApiRequest request) throws InterruptedException {
@@ -181,13 +218,15 @@ final class StreamRoutes {
             request.user().require(Permission.CALL, FUNCTIONS + "check");
         }
         SubmittedStream job = jobUnless(request, State.DONE);
-        return changed(request, "asked to resume", change.isEmpty() ? job.resume() : job.resume(change::apply));
+        return changed(request, "asked to resume", job, change.isEmpty() ? job.resume() : job.resume(change::apply));
     }
 
-    private StreamRow changed(ApiRequest request, String verb, StreamStatus status) {
+    private StreamRow changed(ApiRequest request, String verb, SubmittedStream job, StreamStatus status) throws InterruptedException {
         tell(request, status.id(), verb + " the job " + status.name());
-        watch.record(status, System.nanoTime());
-        return StreamRow.of(status);
+        long answered = System.nanoTime();
+        OwnedStream owned = new OwnedStream(status, job.statusWithOwner().owner());
+        watch.record(owned, answered);
+        return StreamRow.of(owned);
     }
 
     private Savepoint save(ApiRequest request) throws InterruptedException {
@@ -209,12 +248,15 @@ final class StreamRoutes {
         events.add(ObservedStream.link(id), request.user().identity() + " " + deed);
     }
 
-    /// Gives the errors of streams their HTTP statuses.
+    /// Makes the requests of a handler for its user, and gives their errors HTTP statuses.
     private static <T extends Record> Route.Handler<T> translated(Route.Handler<T> handler) {
         return request -> {
             try {
-                return handler.handle(request);
+                return JobUser.call(request.user().identity(), () -> handler.handle(request));
             } catch (StreamException e) {
+                JobException.denial(e).ifPresent(why -> {
+                    throw ApiException.Kind.DENIED.because(why);
+                });
                 ApiException.Kind kind = switch (e.kind()) {
                     case PROGRAM, DELIVERY -> ApiException.Kind.INVALID;
                     case STATE, CHECKPOINT, INPUT, FAILED -> ApiException.Kind.CONFLICT;

@@ -1,5 +1,6 @@
 package dev.hypha.stream.console;
 
+import dev.hypha.stream.OwnedStream;
 import dev.hypha.stream.StepProgress;
 import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.StreamStatus;
@@ -20,7 +21,8 @@ record StreamRow(
         List<String> workers,
         StreamPosition progress,
         List<String> explanation,
-        Optional<String> failure) {
+        Optional<String> failure,
+        Optional<String> owner) {
     record StreamPosition(
             StreamProgress.Phase phase,
             long events,
@@ -34,7 +36,8 @@ record StreamRow(
             long recoveries,
             List<StepProgress> steps) {}
 
-    static StreamRow of(StreamStatus job) {
+    static StreamRow of(OwnedStream owned) {
+        StreamStatus job = owned.status();
         return new StreamRow(
                 job.id(),
                 job.name(),
@@ -46,7 +49,8 @@ record StreamRow(
                 job.workers(),
                 position(job.progress()),
                 job.explanation(),
-                job.failure());
+                job.failure(),
+                Optional.of(owned.owner()).filter(it -> !it.isEmpty()));
     }
 
     private static StreamPosition position(StreamProgress at) {

@@ -6,6 +6,7 @@ import dev.hypha.console.spi.ConsolePart;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.core.TaskQuery;
 import dev.hypha.jobs.internal.MasterWatch;
+import dev.hypha.stream.OwnedStream;
 import dev.hypha.stream.StreamCluster;
 import dev.hypha.stream.StreamStatus;
 import dev.hypha.stream.SubmittedStream;
@@ -24,13 +25,23 @@ final class StreamWatch implements MasterWatch.Source {
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final TaskQuery MASTERS = new TaskQuery("dev.hypha.stream.lead", List.of(), false, 1);
 
+    /// The unfinished ones first, then the latest first.
+    static final Comparator<StreamStatus> ORDER = Comparator.comparing((StreamStatus it) -> it.state().isEnd())
+            .thenComparing(StreamStatus::submitted, Comparator.reverseOrder());
+
     private final ClusterRuntime runtime;
     private final ConsolePart.Events events;
     private final StreamCluster.Listing listing;
-    private final MasterWatch<ObservedStream> copy = new MasterWatch<>(System::nanoTime);
+    private final MasterWatch<Entry> copy = new MasterWatch<>(System::nanoTime);
 
     /// Each handle remembers the master's node, so that a request is one call.
     private final Map<String, SubmittedStream> handles = new ConcurrentHashMap<>();
+
+    private record Entry(ObservedStream observed, String owner) {
+        OwnedStream owned() {
+            return new OwnedStream(observed.status(), owner);
+        }
+    }
 
     StreamWatch(ClusterRuntime runtime, ConsolePart.Events events) {
         this.runtime = runtime;
@@ -47,14 +58,16 @@ final class StreamWatch implements MasterWatch.Source {
 
     @Override
     public void refresh(long askedNanos) throws InterruptedException {
-        listing.jobs().forEach(status -> record(status, askedNanos));
+        listing.jobsWithOwners().forEach(status -> record(status, askedNanos));
     }
 
     /// Records a status, unless the answer to a later question is known.
-    void record(StreamStatus status, long askedNanos) {
-        copy.record(status.id(), askedNanos, before -> {
+    void record(OwnedStream job, long askedNanos) {
+        StreamStatus status = job.status();
+        copy.record(status.id(), askedNanos, known -> {
+            Optional<ObservedStream> before = known.map(Entry::observed);
             if (before.isEmpty()) {
-                return ObservedStream.first(status, Instant.now());
+                return new Entry(ObservedStream.first(status, Instant.now()), job.owner());
             }
             if (before.get().status().state() != status.state()) {
                 events.add(
@@ -63,26 +76,27 @@ final class StreamWatch implements MasterWatch.Source {
                                 + (status.state() == StreamStatus.State.FAILED ? " has " : " is ")
                                 + status.state().name().toLowerCase(Locale.ROOT));
             }
-            return before.get().then(status, Instant.now());
+            return new Entry(before.get().then(status, Instant.now()), job.owner());
         });
     }
 
-    /// All streams: the unfinished ones first, then the latest first.
+    /// All streams, in their [#ORDER].
     List<ObservedStream> streams() {
-        return copy.jobs().stream()
-                .sorted(Comparator.comparing(
-                                (ObservedStream it) -> it.status().state().isEnd())
-                        .thenComparing(it -> it.status().submitted(), Comparator.reverseOrder()))
-                .toList();
+        return copy.jobs().stream().map(Entry::observed).sorted(Comparator.comparing(ObservedStream::status, ORDER)).toList();
+    }
+
+    /// All streams with their owners, in any order.
+    List<OwnedStream> owned() {
+        return copy.jobs().stream().map(Entry::owned).toList();
     }
 
     /// The status of a stream, by its id or name.
-    StreamStatus status(String job) throws InterruptedException {
-        Optional<ObservedStream> known = copy.job(job);
-        return known.isPresent() ? known.get().status() : find(job).status();
+    OwnedStream status(String job) throws InterruptedException {
+        Optional<Entry> known = copy.job(job);
+        return known.isPresent() ? known.get().owned() : find(job).statusWithOwner();
     }
 
-    /// Finds a stream by its id or name.
+    /// Finds a stream by its id or name. The master decides each request that is made with the result.
     SubmittedStream find(String job) throws InterruptedException {
         handles.keySet().removeIf(id -> copy.job(id).isEmpty());
         @Nullable SubmittedStream handle = handles.get(job);

@@ -55,6 +55,7 @@ function Summary({ url, job }) {
       Recoveries: recoveries(job),
       Workers: job.workers.join(", "),
       Driver: job.driver && `number ${job.attempt} on ${job.driver}`,
+      Owner: job.owner,
       Submitted: date(job.submitted),
       Id: job.id,
     }} />

@@ -14,6 +14,7 @@ import dev.hypha.graph.internal.Failures;
 import dev.hypha.graph.internal.edges.BucketEdges;
 import dev.hypha.jobs.internal.JobCheck;
 import dev.hypha.jobs.internal.JobException;
+import dev.hypha.jobs.internal.JobUser;
 import dev.hypha.spi.internal.ObjectStore;
 import java.io.IOException;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ public final class BucketFunctions {
             return spec;
         }
         try {
+            JobUser.admitCheck(runtime, GraphKind.GRAPH, new GraphPlan(spec).paths());
             Map<String, String> source = JobCheck.DEFAULT.run(
                     runtime, BucketFunctionsCalls.check(spec).on(GraphKind.GRAPH.workers(new GraphPlan(spec))));
             return new JobSpec(

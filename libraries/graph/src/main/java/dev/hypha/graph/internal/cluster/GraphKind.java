@@ -11,6 +11,7 @@ import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.StoreSettings;
 import dev.hypha.security.Identity;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 
 /// Graph jobs, as the parts that all jobs share see them.
@@ -53,6 +54,11 @@ public final class GraphKind implements JobKind {
     @Override
     public Call<Void> startMaster(StoreSettings settings) {
         return JobFunctionsCalls.startMaster(GraphPlan.settings(settings));
+    }
+
+    @Override
+    public Call<?> admitAhead(String user, boolean startsMaster, List<String> paths) {
+        return JobFunctionsCalls.admitAhead(user, startsMaster, paths);
     }
 
     @Override

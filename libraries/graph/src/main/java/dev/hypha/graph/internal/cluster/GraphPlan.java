@@ -1,19 +1,21 @@
 package dev.hypha.graph.internal.cluster;
 
+import dev.hypha.graph.EdgeListSource;
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.JobEnd;
 import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.MasterSettings;
+import dev.hypha.graph.internal.EngineAccess;
 import dev.hypha.jobs.internal.JobEnding;
 import dev.hypha.jobs.internal.JobPath;
 import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.StoreSettings;
-import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.text.internal.FileSet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -54,19 +56,22 @@ public record GraphPlan(JobSpec spec) implements JobPlan {
     @Override
     public List<JobPath> paths() {
         List<JobPath> paths = new ArrayList<>(checkpoints().paths());
-        String source = spec.source().getOrDefault("path", "");
-        if ("graphalytics".equals(spec.source().get("type"))) {
-            String base = ObjectPath.is(source) ? source : Path.of(source).toString();
-            Stream.of(".e", ".v").forEach(suffix -> paths.add(input(base + suffix)));
-        } else {
-            given(source, spec.source().getOrDefault("vertices", "")).forEach(each -> paths.add(input(each)));
+        sources().forEach(each -> paths.add(input(each)));
+        Stream.ofNullable(spec.sink().get("path")).forEach(each -> paths.add(JobPath.of(each)));
+        if (!spec.state().path().isEmpty()) {
+            paths.add(JobPath.of(spec.state().path()));
         }
-        given(spec.sink().getOrDefault("path", ""), spec.state().path()).forEach(each -> paths.add(JobPath.of(each)));
         return paths;
     }
 
-    private static Stream<String> given(String... paths) {
-        return Stream.of(paths).filter(each -> !each.isEmpty());
+    private Stream<String> sources() {
+        Map<String, String> source = spec.source();
+        if (!"graphalytics".equals(source.get("type"))) {
+            return Stream.of("path", "vertices").flatMap(key -> Stream.ofNullable(source.get(key)));
+        }
+        return EngineAccess.access().source(spec) instanceof EdgeListSource pair
+                ? Stream.concat(Stream.of(pair.edges()), pair.vertices().stream()).map(Path::toString)
+                : Stream.of(".e", ".v").map(suffix -> source.get("path") + suffix);
     }
 
     private static JobPath input(String path) {

@@ -15,6 +15,7 @@ import dev.hypha.jobs.internal.JobRequest;
 import dev.hypha.jobs.internal.MasterTask;
 import dev.hypha.jobs.internal.NodeHeartbeat;
 import dev.hypha.security.Identity;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,5 +128,11 @@ public final class JobFunctions {
         Hosted.by(TaskContext.current().runtime(), GraphKind.GRAPH)
                 .driver(driver)
                 .ifPresent(link -> link.take(order));
+    }
+
+    /// Decides for the console's user what the arguments of other functions have no place to ask.
+    @DistributedFunction(name = "dev.hypha.graph.admit", idempotent = true)
+    static void admitAhead(String user, boolean startsMaster, List<String> paths) {
+        request().behind(Optional.of(new Identity(user))).admitAhead(startsMaster, paths);
     }
 }
