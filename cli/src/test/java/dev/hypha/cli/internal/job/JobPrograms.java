@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.job;
 
 import dev.hypha.stream.StreamProgram;
 import dev.hypha.stream.Windows;
+import dev.hypha.stream.connect.FunctionSink;
 import dev.hypha.stream.connect.Generator;
 import dev.hypha.stream.spi.StreamExtension;
 import dev.hypha.text.Options;

@@ -22,7 +22,7 @@ class OtherReleaseTest {
             assertInstanceOf(GraphAnswer.Leading.class, Masters.who(runtime, new NodeId("one"), NEWER));
             assertInstanceOf(
                     GraphAnswer.Refused.class,
-                    runtime.spawn(JobFunctionsCalls.serve(NEWER, new GraphRequest.Workers()))
+                    runtime.spawn(JobFunctionsCalls.serve(NEWER, new GraphRequest.Workers(null)))
                             .join());
         }
     }

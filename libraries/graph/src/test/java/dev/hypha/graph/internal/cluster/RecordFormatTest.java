@@ -87,10 +87,10 @@ class RecordFormatTest {
     void theOwnerKeepsItsFormBehindARecordThatEarlierMastersRead() throws IOException {
         JobRecord job = owned(List.of("spiffe://shop/client/orders", "spiffe://shop/client/console"));
         String stored = Files.readString(Path.of("src/test/resources/dev/hypha/graph/record-with-owner-1.hex")).strip();
-        assertEquals(job, RecordFormat.read(ByteBuffer.wrap(HexFormat.of().parseHex(stored))));
 
         String written = HexFormat.of().formatHex(RecordFormat.write(job).array());
         assertEquals(stored, written);
+        assertEquals(job, RecordFormat.read(ByteBuffer.wrap(HexFormat.of().parseHex(stored))));
         assertTrue(written.startsWith(HexFormat.of().formatHex(RecordFormat.write(owned(List.of())).array())));
     }
 }
