@@ -152,6 +152,7 @@ final class JobRequests {
             default -> throw new AssertionError("nothing makes the request " + row);
         };
         return !(cluster.client(caller).spawn(call).outcome() instanceof Outcome.Failed<?> failed)
+                || failed.failure().message().contains("HYP-BUCKET-002") // it is admitted, and finds no keys
                 || refused(failed.failure().code() + " " + failed.failure().message());
     }
 

@@ -54,8 +54,9 @@ public final class JobException extends RuntimeException {
 
     /// The refusal by the policy that a function has thrown, if that is why its call has failed.
     public static Optional<JobException> denialIn(Failure failure) {
-        return failure instanceof Failure.Threw threw
-                ? Optional.of(received(threw.message())).filter(JobException::isDenial)
+        String[] parts = failure.message().split(JobException.class.getName() + ": ", 2);
+        return failure instanceof Failure.Threw && parts.length == 2
+                ? Optional.of(received(parts[1])).filter(JobException::isDenial)
                 : Optional.empty();
     }
 
