@@ -54,9 +54,8 @@ public final class JobException extends RuntimeException {
 
     /// The refusal by the policy that a function has thrown, if that is why its call has failed.
     public static Optional<JobException> denialIn(Failure failure) {
-        String[] parts = failure.message().split(JobException.class.getName() + ": ", 2);
-        return failure instanceof Failure.Threw && parts.length == 2
-                ? Optional.of(received(parts[1])).filter(JobException::isDenial)
+        return failure instanceof Failure.Threw threw
+                ? Optional.of(received(threw.thrown().message())).filter(JobException::isDenial)
                 : Optional.empty();
     }
 
