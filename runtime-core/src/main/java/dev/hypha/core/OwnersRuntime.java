@@ -58,7 +58,8 @@ final class OwnersRuntime implements DistributedRuntime, NodeServices.Owner {
         if (listeners != null) {
             spawned.observer = new SpawnObserver(listeners.spawned(spawned));
         }
-        List<Identity> all = Stream.concat(owner.stream(), spawned.callers().identities().stream()).toList();
+        List<Identity> all = Stream.concat(owner.stream(), spawned.callers().identities().stream())
+                .toList();
         spawned.extras().actFor(Callers.of(all, all.getLast()));
         dispatcher.spawn(spawned, TimeLimit.NONE);
         return spawned;

@@ -95,8 +95,7 @@ final class StreamFunctions {
     }
 
     private static String answer(String request) {
-        return Messages.write(
-                MasterTask.ask(requestOf(request), Messages.read(request, MasterRequest.class)));
+        return Messages.write(MasterTask.ask(requestOf(request), Messages.read(request, MasterRequest.class)));
     }
 
     /// Checks a job where its classes and its store are.

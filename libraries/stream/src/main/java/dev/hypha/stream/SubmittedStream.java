@@ -134,7 +134,9 @@ public final class SubmittedStream {
 
     private <T> T onNode(Function<String, Call<T>> call) throws InterruptedException {
         StreamPlan plan = plan();
-        Call<T> placed = call.apply(Messages.write(plan, JobUser.current().stream().toList())).on(plan.staffing().placement());
+        Call<T> placed = call.apply(
+                        Messages.write(plan, JobUser.current().stream().toList()))
+                .on(plan.staffing().placement());
         return StreamCluster.ask(() -> runtime.spawn(placed).join());
     }
 

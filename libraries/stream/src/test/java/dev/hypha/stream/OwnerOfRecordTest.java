@@ -26,6 +26,8 @@ class OwnerOfRecordTest {
 
     @Test
     void anEarlierRecordHasNone() {
-        assertEquals(List.of(), StreamKind.STREAM.read(UTF_8.encode(RECORD.formatted(""))).owner());
+        assertEquals(
+                List.of(),
+                StreamKind.STREAM.read(UTF_8.encode(RECORD.formatted(""))).owner());
     }
 }

@@ -99,7 +99,14 @@ final class GraphJobCommands implements JobCommands {
 
     private static Summary summaryOf(OwnedJob owned) {
         JobStatus job = owned.status();
-        return new Summary(job.id(), job.name(), job.state(), job.submitted(), owned.owner(), job.line(), GraphJobJson.of(job, owned.owner()));
+        return new Summary(
+                job.id(),
+                job.name(),
+                job.state(),
+                job.submitted(),
+                owned.owner(),
+                job.line(),
+                GraphJobJson.of(job, owned.owner()));
     }
 
     private record GraphJob(JobCommands kind, SubmittedJob job) implements Job {

@@ -35,8 +35,12 @@ final class JobListCommand extends JobCommand {
         } else if (jobs.isEmpty()) {
             out().println("there are no jobs");
         } else {
-            Table table = new Table("JOB", "STATE", "OWNER", "PROGRESS");
-            jobs.forEach(job -> table.add(job.id(), DisplayText.lower(job.state()), job.owner().isEmpty() ? "-" : job.owner(), job.progress()));
+            Table table = new Table("JOB", "STATE", "PROGRESS", "OWNER");
+            jobs.forEach(job -> table.add(
+                    job.id(),
+                    DisplayText.lower(job.state()),
+                    job.progress(),
+                    job.owner().isEmpty() ? "-" : job.owner()));
             table.print(out());
         }
         if (jobs.isEmpty()

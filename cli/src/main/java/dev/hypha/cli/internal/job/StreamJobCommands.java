@@ -94,7 +94,14 @@ final class StreamJobCommands implements JobCommands {
     private static Summary summaryOf(OwnedStream owned) {
         StreamStatus job = owned.status();
         JobStatus.State state = JobStatus.State.valueOf(job.state().name());
-        return new Summary(job.id(), job.name(), state, job.submitted(), owned.owner(), job.line(), StreamJobJson.of(job, owned.owner()));
+        return new Summary(
+                job.id(),
+                job.name(),
+                state,
+                job.submitted(),
+                owned.owner(),
+                job.line(),
+                StreamJobJson.of(job, owned.owner()));
     }
 
     private record StreamJob(JobCommands kind, SubmittedStream job) implements Job, Savepoints {

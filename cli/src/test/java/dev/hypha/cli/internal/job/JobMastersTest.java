@@ -34,13 +34,16 @@ class JobMastersTest {
             cluster.policy(2, cluster.team("orders", rights), cluster.team("payroll", rights));
             var _ = cluster.node("one");
             JobSpec graph = JobFile.parse("{name: groups, source: {type: rmat, scale: 4}, algorithm: wcc}");
-            var _ = StreamCluster.submit(cluster.client("orders"), cluster.stream("trial", "orders")).cancel();
+            var _ = StreamCluster.submit(cluster.client("orders"), cluster.stream("trial", "orders"))
+                    .cancel();
             var _ = GraphCluster.submit(cluster.client("orders"), graph).join();
 
             cluster.policy(2, cluster.team("payroll", rights));
 
-            TeamCluster.awaitResults(StreamCluster.submit(cluster.client("payroll"), cluster.stream("hours", "payroll")));
-            assertTrue(GraphCluster.submit(cluster.client("payroll"), graph).join().vertices() > 0);
+            TeamCluster.awaitResults(
+                    StreamCluster.submit(cluster.client("payroll"), cluster.stream("hours", "payroll")));
+            assertTrue(
+                    GraphCluster.submit(cluster.client("payroll"), graph).join().vertices() > 0);
         }
     }
 
@@ -56,13 +59,15 @@ class JobMastersTest {
             for (int i = 1; i <= Trial.size(2, 40); i++) {
                 ClusterRuntime next = cluster.node("node-" + i);
                 NodeId name = next.self().id();
-                Await.until(() -> StreamCluster.workers(next).stream().anyMatch(it -> it.node().equals(name.name())));
+                Await.until(() -> StreamCluster.workers(next).stream()
+                        .anyMatch(it -> it.node().equals(name.name())));
                 old.close();
                 old = next;
                 StreamStatus moved = Await.value(
                         stream::status,
                         it -> it.state().isEnd()
-                                || (it.driver().equals(Optional.of(name.name())) && it.progress().events() > 0));
+                                || (it.driver().equals(Optional.of(name.name()))
+                                        && it.progress().events() > 0));
                 assertEquals(StreamStatus.State.RUNNING, moved.state(), moved::line);
                 TeamCluster.awaitResults(stream);
                 assertEquals(Optional.of(name), StreamCluster.master(next));
@@ -78,7 +83,8 @@ class JobMastersTest {
                 .filter(it -> it.function().equals(function))
                 .findFirst()
                 .orElseThrow();
-        TaskReport report = node.operator().describe(task.id()).answered().get(node.self().id());
+        TaskReport report =
+                node.operator().describe(task.id()).answered().get(node.self().id());
         return report.here().orElseThrow().callerIdentities();
     }
 }

@@ -77,11 +77,13 @@ class JobOwnersTest {
         Await.until(() -> Receipts.LAST_CALLER.get().equals(ORDERS));
 
         allowTeams(2);
-        assertHas(assertThrows(StreamException.class, own::join).getMessage(), ORDERS + " may not call " + Receipts.NAME);
+        assertHas(
+                assertThrows(StreamException.class, own::join).getMessage(), ORDERS + " may not call " + Receipts.NAME);
         assertHas(cluster.job("operator", "ls").out(), ORDERS);
 
         assertHas(cluster.job("operator", "take-over", "receipts").out(), "belongs to " + OPERATOR);
-        SubmittedStream taken = StreamCluster.find(cluster.client("operator"), "receipts").orElseThrow();
+        SubmittedStream taken =
+                StreamCluster.find(cluster.client("operator"), "receipts").orElseThrow();
         var _ = taken.resume();
         Await.until(() -> Receipts.LAST_CALLER.get().equals(OPERATOR));
         assertHas(cluster.job("operator", "status", "receipts", "-o", "json").out(), OPERATOR);
@@ -100,7 +102,8 @@ class JobOwnersTest {
             }
             int before = own.status().attempt();
 
-            SubmittedStream taken = StreamCluster.find(cluster.client("operator"), own.id()).orElseThrow();
+            SubmittedStream taken =
+                    StreamCluster.find(cluster.client("operator"), own.id()).orElseThrow();
             assertEquals(isPaused, taken.takeOver().status().state() == StreamStatus.State.PAUSED);
             assertTrue(taken.resume().attempt() > before);
             TeamCluster.awaitResults(taken);
@@ -115,9 +118,14 @@ class JobOwnersTest {
         var _ = own.pause();
 
         for (String other : List.of("orders", "operator")) {
-            assertHas(assertThrows(StreamException.class, () -> submit(other, "daily")).getMessage(), "HYP-AUTH-001");
+            assertHas(
+                    assertThrows(StreamException.class, () -> submit(other, "daily"))
+                            .getMessage(),
+                    "HYP-AUTH-001");
         }
-        var _ = StreamCluster.find(cluster.client("operator"), "daily").orElseThrow().resume(it -> it.workers(2));
+        var _ = StreamCluster.find(cluster.client("operator"), "daily")
+                .orElseThrow()
+                .resume(it -> it.workers(2));
 
         assertEquals(TeamCluster.identity("payroll"), own.statusWithOwner().owner());
         var _ = own.cancel();
@@ -140,8 +148,11 @@ class JobOwnersTest {
         audit.addAppender(record);
         try {
             String id = submit("orders", "recorded").id();
-            SubmittedStream job = StreamCluster.find(cluster.client("operator"), id).orElseThrow();
-            assertThrows(StreamException.class, () -> JobUser.call(new Identity(TeamCluster.identity("payroll")), job::cancel));
+            SubmittedStream job =
+                    StreamCluster.find(cluster.client("operator"), id).orElseThrow();
+            assertThrows(
+                    StreamException.class,
+                    () -> JobUser.call(new Identity(TeamCluster.identity("payroll")), job::cancel));
             var _ = JobUser.call(new Identity(ORDERS), job::cancel);
 
             String cancel = " (through " + OPERATOR + ") asks to cancel the stream '" + id + "'";
@@ -160,7 +171,8 @@ class JobOwnersTest {
     void aPolicyWithoutAVersionRefusesOnlyWhatARuleDenies() throws Exception {
         allowTeams(1);
         SubmittedStream own = submit("payroll", "weekly");
-        SubmittedStream others = StreamCluster.find(cluster.client("orders"), "weekly").orElseThrow();
+        SubmittedStream others =
+                StreamCluster.find(cluster.client("orders"), "weekly").orElseThrow();
         assertEquals(StreamStatus.State.PAUSED, others.pause().state());
 
         allowTeams(1, TeamCluster.rule("deny", "orders", "permissions: [cancel], functions: ['*']"));
@@ -175,7 +187,8 @@ class JobOwnersTest {
     }
 
     private static String withFolders(String text) {
-        return text.replace("OWN", cluster.folder("orders").toString()).replace("OTHER", cluster.folder("payroll").toString());
+        return text.replace("OWN", cluster.folder("orders").toString())
+                .replace("OTHER", cluster.folder("payroll").toString());
     }
 
     @ParameterizedTest
@@ -219,7 +232,8 @@ class JobOwnersTest {
         Path edges = Files.createDirectories(cluster.folder("orders").resolve("edges"));
         Files.writeString(edges.resolve("own.csv"), "1,2\n");
         JobSpec spec = JobFile.parse("{name: links, algorithm: wcc, source: {type: edges, path: '" + edges + "'}}");
-        assertEquals(2, GraphCluster.submit(cluster.client("orders"), spec).join().vertices());
+        assertEquals(
+                2, GraphCluster.submit(cluster.client("orders"), spec).join().vertices());
 
         Path secret = Files.createDirectories(cluster.folder("payroll")).resolve("all.csv");
         Files.createSymbolicLink(edges.resolve("other.csv"), Files.writeString(secret, "17,91234\n"));
@@ -229,11 +243,16 @@ class JobOwnersTest {
     @Test
     void theNameOfAGraphJobMeansOnesOwn() throws Exception {
         allowTeams(2);
-        JobSpec waiting = JobFile.parse("{name: twin, source: {type: rmat}, algorithm: wcc, execution: {selector: a = b}}");
+        JobSpec waiting =
+                JobFile.parse("{name: twin, source: {type: rmat}, algorithm: wcc, execution: {selector: a = b}}");
         SubmittedJob first = GraphCluster.submit(cluster.client("orders"), waiting);
         SubmittedJob second = GraphCluster.submit(cluster.client("payroll"), waiting);
 
-        assertEquals(first.id(), GraphCluster.find(cluster.client("orders"), "twin").cancel().id());
-        assertEquals(second.id(), GraphCluster.find(cluster.client("payroll"), "twin").cancel().id());
+        assertEquals(
+                first.id(),
+                GraphCluster.find(cluster.client("orders"), "twin").cancel().id());
+        assertEquals(
+                second.id(),
+                GraphCluster.find(cluster.client("payroll"), "twin").cancel().id());
     }
 }

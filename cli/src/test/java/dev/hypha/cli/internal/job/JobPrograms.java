@@ -16,7 +16,8 @@ public final class JobPrograms implements StreamExtension {
     public Map<String, Function<Options, StreamProgram>> programs() {
         return Map.of(
                 "calls",
-                _ -> (in, out) -> in.events("ticks", Long.class, Generator.of(n -> n).perSecond(20))
+                _ -> (in, out) -> in.events(
+                                "ticks", Long.class, Generator.of(n -> n).perSecond(20))
                         .to(out.sink("receipts", FunctionSink.calling(_ -> ReceiptsCalls.send()))),
                 "ticks",
                 options -> ticks(

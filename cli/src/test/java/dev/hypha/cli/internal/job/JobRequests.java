@@ -59,7 +59,8 @@ final class JobRequests {
     JobRequests(TeamCluster cluster, ClusterRuntime node) throws InterruptedException {
         this.cluster = cluster;
         this.node = node;
-        this.store = new StoreSettings("file", Map.of("path", cluster.folder("records").toString()));
+        this.store = new StoreSettings(
+                "file", Map.of("path", cluster.folder("records").toString()));
         GraphCluster.startMaster(node, new MasterSettings(store.store(), store.options()));
         StreamCluster.startMaster(node, store.store(), store.options());
     }
@@ -73,7 +74,8 @@ final class JobRequests {
     }
 
     private String graphFile(String name, int iterations) {
-        return "{name: %s, source: {type: rmat, scale: 3}, algorithm: {name: pagerank, iterations: %d},".formatted(name, iterations)
+        return "{name: %s, source: {type: rmat, scale: 3}, algorithm: {name: pagerank, iterations: %d},"
+                        .formatted(name, iterations)
                 + " sink: {type: files, path: '" + cluster.folder("orders").resolve(name) + "'}}";
     }
 
@@ -85,7 +87,15 @@ final class JobRequests {
             JobStatus job = GraphCluster.submit(orders, spec).pause();
             JobView view = view(kind, job.id());
             return new JobView(
-                    view.id(), name, view.state(), view.submitted(), 0, view.news(), view.end(), Optional.of(new GraphPlan(spec)), view.owner());
+                    view.id(),
+                    name,
+                    view.state(),
+                    view.submitted(),
+                    0,
+                    view.news(),
+                    view.end(),
+                    Optional.of(new GraphPlan(spec)),
+                    view.owner());
         }
         SubmittedStream stream = StreamCluster.submit(orders, cluster.stream(name, "orders"));
         Await.until(() -> stream.status().progress().checkpoint() > 0);
@@ -93,7 +103,9 @@ final class JobRequests {
     }
 
     private JobView view(String kind, String id) throws InterruptedException {
-        return new MasterClient(node, kind(kind)).jobs(new MasterRequest.Jobs(id), Duration.ofMinutes(1)).getFirst();
+        return new MasterClient(node, kind(kind))
+                .jobs(new MasterRequest.Jobs(id), Duration.ofMinutes(1))
+                .getFirst();
     }
 
     boolean toMaster(String kind, JobView job, String row, String caller) throws Exception {
@@ -105,14 +117,15 @@ final class JobRequests {
             case "Jobs one" -> new MasterRequest.Jobs(job.id());
             case "Logs" -> new MasterRequest.Logs(job.id(), 0);
             case "Submit new" -> new MasterRequest.Submit(submission, shortJob(job, "of-" + caller));
-            case "Submit again" -> new MasterRequest.Submit(submission, job.plan().orElseThrow());
+            case "Submit again" ->
+                new MasterRequest.Submit(submission, job.plan().orElseThrow());
             case "TakeOver" -> new MasterRequest.TakeOver(job.id());
             default -> new MasterRequest.Change(job.id(), JobChange.valueOf(row.substring("Change ".length())));
         };
         return switch (answer(kind(kind).ask(request, Optional.empty()), caller)) {
             case MasterAnswer.Refused(String message) -> refused(message);
-            case MasterAnswer.Jobs(List<JobView> jobs) when row.equals("Jobs") ->
-                jobs.stream().anyMatch(each -> each.id().equals(job.id()));
+            case MasterAnswer.Jobs(List<JobView> jobs)
+            when row.equals("Jobs") -> jobs.stream().anyMatch(each -> each.id().equals(job.id()));
             default -> true;
         };
     }
@@ -120,13 +133,19 @@ final class JobRequests {
     private static JobPlan shortJob(JobView like, String name) {
         return like.plan().orElseThrow() instanceof StreamPlan it
                 ? new StreamPlan(
-                        name, "{name: " + name + ", program: {name: ticks, events: 1}}", it.submission(), it.delivery(), it.staffing(), StoreSettings.IN_MEMORY)
+                        name,
+                        "{name: " + name + ", program: {name: ticks, events: 1}}",
+                        it.submission(),
+                        it.delivery(),
+                        it.staffing(),
+                        StoreSettings.IN_MEMORY)
                 : new GraphPlan(JobFile.parse("{name: " + name + ", source: {type: rmat, scale: 3}, algorithm: wcc}"));
     }
 
     private <A> MasterAnswer answer(JobKind.Question<A> question, String caller) throws Exception {
         try {
-            return question.reading().apply(cluster.client(caller).spawn(question.call()).join());
+            return question.reading()
+                    .apply(cluster.client(caller).spawn(question.call()).join());
         } catch (CallFailedException e) {
             return new MasterAnswer.Refused(e.getMessage());
         }
@@ -179,17 +198,30 @@ final class JobRequests {
     String refusalOf(String function, String caller) throws Exception {
         DriverId driver = new DriverId("none", 1);
         Map<String, Object> samples = Map.of(
-                "String", "",
-                "int", 1,
-                "DriverId", driver,
-                "DriverOrder", DriverOrder.STOP,
-                "MasterSettings", MasterSettings.IN_MEMORY,
-                "JobSpec", JobFile.parse(graphFile("none", 1)));
+                "String",
+                "",
+                "int",
+                1,
+                "DriverId",
+                driver,
+                "DriverOrder",
+                DriverOrder.STOP,
+                "MasterSettings",
+                MasterSettings.IN_MEMORY,
+                "JobSpec",
+                JobFile.parse(graphFile("none", 1)));
         Call<?> call = function.equals("dev.hypha.graph.coordinate")
-                ? kind("graph").ask(new MasterRequest.Leave(new NodeId("none")), Optional.empty()).call()
-                : call(function, Stream.of(maker(function).getParameterTypes()).map(type -> samples.get(type.getSimpleName())).toArray());
+                ? kind("graph")
+                        .ask(new MasterRequest.Leave(new NodeId("none")), Optional.empty())
+                        .call()
+                : call(
+                        function,
+                        Stream.of(maker(function).getParameterTypes())
+                                .map(type -> samples.get(type.getSimpleName()))
+                                .toArray());
         ClusterRuntime client = cluster.client(caller);
-        return assertThrows(CallFailedException.class, () -> client.spawn(call).join(), function).getMessage();
+        return assertThrows(CallFailedException.class, () -> client.spawn(call).join(), function)
+                .getMessage();
     }
 
     boolean toConsole(HttpClient http, Console console, String id, String row, String caller) throws Exception {
@@ -198,7 +230,9 @@ final class JobRequests {
             case "POST /jobs", "POST /job-check" -> graphFile("posted-" + caller, 1);
             case "POST /streams", "POST /stream-check", "POST /job-kind" ->
                 cluster.streamFile("posted-" + caller, "orders", "ticks, events: 1");
-            case "POST /job-master" -> "{\"store\": \"file\", \"options\": {\"path\": \"%s\"}}".formatted(store.options().get("path").replace("\\", "\\\\"));
+            case "POST /job-master" ->
+                "{\"store\": \"file\", \"options\": {\"path\": \"%s\"}}"
+                        .formatted(store.options().get("path").replace("\\", "\\\\"));
             case "POST /streams/{id}/savepoints" -> "{\"name\": \"by-" + caller + "\"}";
             default -> "";
         };
@@ -209,7 +243,9 @@ final class JobRequests {
                         .method(words[0], HttpRequest.BodyPublishers.ofString(body))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        assertTrue(Set.of(200, 403, 404).contains(answer.statusCode()), () -> row + " by " + caller + ": " + answer.body());
+        assertTrue(
+                Set.of(200, 403, 404).contains(answer.statusCode()),
+                () -> row + " by " + caller + ": " + answer.body());
         boolean isList = row.equals("GET /jobs") || row.equals("GET /streams");
         return answer.statusCode() == 200 && (!isList || answer.body().contains(id));
     }

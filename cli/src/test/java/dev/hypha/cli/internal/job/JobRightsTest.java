@@ -118,7 +118,8 @@ class JobRightsTest {
                 cluster.team("payroll", rights),
                 TeamCluster.rule("allow", "reader", "permissions: [read-state]"),
                 TeamCluster.rule("allow", "wide", "functions: ['*']"),
-                TeamCluster.rule("allow", "console", "permissions: [call, read-state, cancel, administer], functions: ['*']"),
+                TeamCluster.rule(
+                        "allow", "console", "permissions: [call, read-state, cancel, administer], functions: ['*']"),
                 TeamCluster.rule("allow", "console", "paths: ['*']"));
         requests = new JobRequests(cluster, cluster.node("one"));
     }
@@ -163,7 +164,9 @@ class JobRightsTest {
         Set<String> listed = new HashSet<>(firstWords(REQUESTS));
         listed.addAll(List.of("Register", "Leave", "Allocate", "Report", "Ended")); // sent by `coordinate`
         assertEquals(
-                Stream.of(MasterRequest.class.getPermittedSubclasses()).map(Class::getSimpleName).collect(Collectors.toSet()),
+                Stream.of(MasterRequest.class.getPermittedSubclasses())
+                        .map(Class::getSimpleName)
+                        .collect(Collectors.toSet()),
                 listed);
 
         JobView job = requests.submit(kind, "asked");
@@ -182,7 +185,8 @@ class JobRightsTest {
         List<String> others = JobCommand.KINDS.stream()
                 .flatMap(kind -> kind.functions().functions().stream())
                 .map(FunctionDescriptor::name)
-                .filter(name -> !name.endsWith(".serve") && !firstWords(FUNCTIONS).contains(name))
+                .filter(name ->
+                        !name.endsWith(".serve") && !firstWords(FUNCTIONS).contains(name))
                 .toList();
         assertFalse(others.isEmpty());
         for (String function : others) {

@@ -15,6 +15,7 @@ public final class Receipts {
 
     @DistributedFunction(name = NAME, idempotent = true)
     static void send() {
-        LAST_CALLER.set(TaskContext.current().callerIdentities().stream().findFirst().orElse(""));
+        LAST_CALLER.set(
+                TaskContext.current().callerIdentities().stream().findFirst().orElse(""));
     }
 }

@@ -99,7 +99,8 @@ final class TeamCluster implements AutoCloseable {
     private ClusterRuntime start(String name, String settings) throws IOException {
         Path file = Files.writeString(
                 folder.resolve(name + ".yaml"),
-                "%s\npeers: [%s]\nsecurity: {directory: '%s'}".formatted(settings, peer.orElse(""), commands.folder(name)));
+                "%s\npeers: [%s]\nsecurity: {directory: '%s'}"
+                        .formatted(settings, peer.orElse(""), commands.folder(name)));
         ClusterRuntime member = ClusterRuntime.builder()
                 .config(ClusterConfig.load(file, Map.of()))
                 .authorizer(authorizer)
@@ -113,7 +114,11 @@ final class TeamCluster implements AutoCloseable {
         var _ = client(client);
         List<String> all = new ArrayList<>(List.of("job"));
         all.addAll(List.of(words));
-        all.addAll(List.of("--peer", peer.orElseThrow(), "--directory", commands.folder(client).toString()));
+        all.addAll(List.of(
+                "--peer",
+                peer.orElseThrow(),
+                "--directory",
+                commands.folder(client).toString()));
         return commands.run(all.toArray(String[]::new));
     }
 

@@ -112,7 +112,12 @@ final class JobRoutes {
                 wish(JobWish.CANCEL, "Ends a job without results."),
                 Route.post("/jobs/{id}/take-over", "Makes the user the owner of a job.")
                         .needs(Permission.ADMINISTER, SERVE)
-                        .answers(JobRow.class, translated(request -> changed(request, "took over", watch.find(request.path("id")).job().takeOver()))),
+                        .answers(
+                                JobRow.class,
+                                translated(request -> changed(
+                                        request,
+                                        "took over",
+                                        watch.find(request.path("id")).job().takeOver()))),
                 Route.get("/job-workers", "Lists the nodes that run workers of jobs, and their slots.")
                         .forAnyUser()
                         .answers(JobWorkers.class, translated(this::workers)),
@@ -128,12 +133,10 @@ final class JobRoutes {
 
     private <T extends Record> Route reading(
             String path, String summary, Class<T> answer, Function<JobHistory, T> view) {
-        return Route.get("/jobs/{id}" + path, summary)
-                .forAnyUser()
-                .answers(answer, translated(request -> {
-                    String id = request.path("id");
-                    return view.apply(readsAll(request) ? watch.find(id) : watch.ask(id));
-                }));
+        return Route.get("/jobs/{id}" + path, summary).forAnyUser().answers(answer, translated(request -> {
+            String id = request.path("id");
+            return view.apply(readsAll(request) ? watch.find(id) : watch.ask(id));
+        }));
     }
 
     /// Whether the console's copy may answer a user. For other users, the master says what they see.
@@ -165,7 +168,10 @@ final class JobRoutes {
                 throw ApiException.Kind.CONFLICT.because(
                         "the job " + status.id() + " has ended already: " + status.line());
             }
-            return changed(request, "asked to " + verb, new OwnedJob(status, job.statusWithOwner().owner()));
+            return changed(
+                    request,
+                    "asked to " + verb,
+                    new OwnedJob(status, job.statusWithOwner().owner()));
         }));
     }
 
@@ -174,7 +180,8 @@ final class JobRoutes {
         String name = request.get(NAME).toLowerCase(Locale.ROOT);
         Optional<List<String>> seen = readsAll(request)
                 ? Optional.empty()
-                : Optional.of(GraphCluster.jobs(runtime).stream().map(JobStatus::id).toList());
+                : Optional.of(
+                        GraphCluster.jobs(runtime).stream().map(JobStatus::id).toList());
         List<JobRow> found = watch.jobs().stream()
                 .map(job -> JobRow.of(job.owned()))
                 .filter(job -> seen.map(ids -> ids.contains(job.id())).orElse(true))
@@ -182,11 +189,7 @@ final class JobRoutes {
                         && job.name().toLowerCase(Locale.ROOT).contains(name))
                 .toList();
         return new JobList(
-                found.stream()
-                        .limit(request.get(QueryParameter.LIMIT))
-                        .toList(),
-                found.size(),
-                watch.stale());
+                found.stream().limit(request.get(QueryParameter.LIMIT)).toList(), found.size(), watch.stale());
     }
 
     private JobRow submit(ApiRequest request) throws InterruptedException {

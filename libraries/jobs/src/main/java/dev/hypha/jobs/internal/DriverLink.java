@@ -148,7 +148,15 @@ public final class DriverLink implements AutoCloseable {
 
     private synchronized MasterRequest.Report report() {
         List<NodeId> nodes = asked == execution ? workers : List.of();
-        return new MasterRequest.Report(id, plan, asked, news.apply(nodes), List.copyOf(lines), firstLine, order, owner == null ? List.of() : owner.uris());
+        return new MasterRequest.Report(
+                id,
+                plan,
+                asked,
+                news.apply(nodes),
+                List.copyOf(lines),
+                firstLine,
+                order,
+                owner == null ? List.of() : owner.uris());
     }
 
     private synchronized void forget(MasterRequest.Report report) {
@@ -239,8 +247,7 @@ public final class DriverLink implements AutoCloseable {
             if (!last.lines().isEmpty()) { // the log of a job that has ended takes no more lines
                 client.ask(last, FAREWELL);
             }
-            while (client.ask(new MasterRequest.Ended(id, end), FAREWELL)
-                            instanceof MasterAnswer.Noted unheardOf
+            while (client.ask(new MasterRequest.Ended(id, end), FAREWELL) instanceof MasterAnswer.Noted unheardOf
                     && unheardOf.order() == DriverOrder.GO) {
                 client.ask(report(), FAREWELL);
             }

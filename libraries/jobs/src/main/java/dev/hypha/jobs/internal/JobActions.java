@@ -71,7 +71,9 @@ final class JobActions {
     ///
     /// @param asker the first of the callers
     Action submitAgain(JobView job, JobPlan plan, Identity asker) {
-        Action action = using(plan.paths(), changing("submit again", job).needs(Need.toCall(serve)).needs(toControl()));
+        Action action = using(
+                plan.paths(),
+                changing("submit again", job).needs(Need.toCall(serve)).needs(toControl()));
         boolean isSameWork = job.plan().orElseThrow().isSameWork(plan);
         return isSameWork || Owner.ofUris(job.owner()).includes(asker)
                 ? action
@@ -97,7 +99,8 @@ final class JobActions {
     }
 
     Action listSavepoints(JobView job) {
-        return reading("list the savepoints of", job).needs(Need.toSee(serve).formerly(Need.toCall(kind.function("savepoints"))));
+        return reading("list the savepoints of", job)
+                .needs(Need.toSee(serve).formerly(Need.toCall(kind.function("savepoints"))));
     }
 
     /// @param paths those of the store that the callers have chosen
@@ -113,7 +116,8 @@ final class JobActions {
     /// What the owner needs whenever a driver begins.
     Action run(String id, JobPlan plan, Owner owner) {
         return using(
-                plan.paths(), Action.read("run", name(id)).of(owner).needs(Need.toCall(serve).formerly(Need.NOTHING)));
+                plan.paths(),
+                Action.read("run", name(id)).of(owner).needs(Need.toCall(serve).formerly(Need.NOTHING)));
     }
 
     /// @param entry where something below an input leads

@@ -11,7 +11,8 @@ final class JobNames {
     static String id(JobPlan plan, String request) {
         if (!request.matches("[0-9a-z]{8,32}")) {
             throw new JobException(
-                    JobException.Kind.JOB, "a submission is named by 8 to 32 digits and small letters, was '" + request + "'");
+                    JobException.Kind.JOB,
+                    "a submission is named by 8 to 32 digits and small letters, was '" + request + "'");
         }
         return plan.name() + "-" + request;
     }
@@ -21,7 +22,9 @@ final class JobNames {
         JobPlan plan = submit.plan();
         String id = id(plan, submit.request());
         return jobs.stream()
-                .filter(job -> plan.isEndless() ? job.name().equals(plan.name()) : job.id().equals(id))
+                .filter(job -> plan.isEndless()
+                        ? job.name().equals(plan.name())
+                        : job.id().equals(id))
                 .findFirst();
     }
 
@@ -31,13 +34,14 @@ final class JobNames {
     }
 
     private static JobView named(List<JobView> jobs, String name) {
-        List<JobView> named = jobs.stream().filter(job -> job.name().equals(name)).toList();
+        List<JobView> named =
+                jobs.stream().filter(job -> job.name().equals(name)).toList();
         List<JobView> going = named.stream().filter(job -> !job.state().isEnd()).toList();
         if (going.size() > 1) {
             throw new JobException(
                     JobException.Kind.JOB,
-                    "several jobs are called '" + name + "': " + going.stream().map(JobView::id).toList()
-                            + "; name one by its id");
+                    "several jobs are called '" + name + "': "
+                            + going.stream().map(JobView::id).toList() + "; name one by its id");
         }
         if (named.isEmpty()) {
             throw new JobException(

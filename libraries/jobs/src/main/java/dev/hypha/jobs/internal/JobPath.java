@@ -50,7 +50,10 @@ public record JobPath(String text, int depth) {
     List<String> targets() {
         if (isInBucket()) {
             String rest = text.strip().substring(BUCKET.length());
-            return Stream.of(rest, withoutDots(rest)).map(BUCKET::concat).distinct().toList();
+            return Stream.of(rest, withoutDots(rest))
+                    .map(BUCKET::concat)
+                    .distinct()
+                    .toList();
         }
         return places().stream().map(JobPath::withSlashes).toList();
     }
@@ -70,7 +73,10 @@ public record JobPath(String text, int depth) {
     private List<Path> places() {
         try {
             Path whole = Path.of(text).toAbsolutePath();
-            return Stream.of(whole, whole.normalize()).map(JobPath::real).distinct().toList();
+            return Stream.of(whole, whole.normalize())
+                    .map(JobPath::real)
+                    .distinct()
+                    .toList();
         } catch (InvalidPathException e) {
             return List.of(); // nobody can open it
         }
@@ -114,9 +120,10 @@ public record JobPath(String text, int depth) {
     /// @return where the first entry leads that fits a condition
     Optional<String> findBelow(Predicate<String> condition) {
         Map<Path, Integer> searched = new HashMap<>();
-        return (isInBucket() ? List.<Path>of() : places()).stream()
-                .flatMap(top -> findBelow(top, depth, condition, searched).stream())
-                .findFirst();
+        return (isInBucket() ? List.<Path>of() : places())
+                .stream()
+                        .flatMap(top -> findBelow(top, depth, condition, searched).stream())
+                        .findFirst();
     }
 
     private static Optional<String> findBelow(

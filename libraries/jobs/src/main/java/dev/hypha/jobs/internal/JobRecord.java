@@ -29,6 +29,24 @@ public record JobRecord(
         owner = owner == null ? List.of() : List.copyOf(owner); // earlier releases have none
     }
 
+    /// The record of a job that a master learns about from its driver.
+    ///
+    /// @param before the record of an earlier driver, if the master has one
+    static JobRecord reported(MasterRequest.Report report, Optional<JobRecord> before, Instant now) {
+        int attempt = report.of().attempt();
+        return new JobRecord(
+                report.of().job(),
+                report.plan(),
+                JobState.after(report.order()),
+                attempt,
+                Math.min(before.map(JobRecord::attemptsBefore).orElse(attempt), attempt - 1),
+                before.map(JobRecord::submitted).orElse(now),
+                Optional.empty(),
+                before.filter(_ -> report.owner().isEmpty())
+                        .map(JobRecord::owner)
+                        .orElse(report.owner()));
+    }
+
     JobRecord ownedBy(List<String> other) {
         return new JobRecord(id, plan, state, attempt, attemptsBefore, submitted, end, other);
     }
@@ -47,7 +65,8 @@ public record JobRecord(
     }
 
     JobRecord driven() {
-        return new JobRecord(id, plan, JobState.RUNNING, attempt + 1, attemptsBefore, submitted, Optional.empty(), owner);
+        return new JobRecord(
+                id, plan, JobState.RUNNING, attempt + 1, attemptsBefore, submitted, Optional.empty(), owner);
     }
 
     /// Resumes the job after an end: drivers are numbered on, and earlier ones no longer count.

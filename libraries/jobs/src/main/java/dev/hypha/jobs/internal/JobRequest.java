@@ -121,7 +121,9 @@ public final class JobRequest {
 
     /// Asks as this node, as the callers may have no right to the job's options.
     private JobView askMaster(String job) throws InterruptedException {
-        return MasterClient.ofNode(node, kind).jobs(new MasterRequest.Jobs(job), PATIENCE).getFirst();
+        return MasterClient.ofNode(node, kind)
+                .jobs(new MasterRequest.Jobs(job), PATIENCE)
+                .getFirst();
     }
 
     void admit(Action action) {

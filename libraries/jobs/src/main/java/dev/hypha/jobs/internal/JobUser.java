@@ -42,14 +42,18 @@ public final class JobUser {
         if (!CURRENT.isBound()) {
             return;
         }
-        Call<?> call = kind.admitAhead(CURRENT.get().uri(), startsMaster, paths.stream().map(JobPath::text).toList());
+        Call<?> call = kind.admitAhead(
+                CURRENT.get().uri(),
+                startsMaster,
+                paths.stream().map(JobPath::text).toList());
         if (runtime.spawn(call.within(PATIENCE)).outcome() instanceof Outcome.Failed<?> failed
                 && !(failed.failure() instanceof Failure.Incompatible || failed.failure() instanceof Failure.Denied)) {
             Failure failure = failed.failure();
-            throw JobException.denialIn(failure).orElseGet(() -> new JobException(
-                    JobException.Kind.MASTER,
-                    "no node decides the request; try again: " + failure.code() + " " + failure.message(),
-                    Optional.of(failure)));
+            throw JobException.denialIn(failure)
+                    .orElseGet(() -> new JobException(
+                            JobException.Kind.MASTER,
+                            "no node decides the request; try again: " + failure.code() + " " + failure.message(),
+                            Optional.of(failure)));
         }
     }
 }

@@ -95,7 +95,9 @@ final class Master {
             case MasterRequest.Submit submit -> submit(submit, asker, now);
             case MasterRequest.TakeOver(String job) -> takeOver(find(job), asker, now);
             case MasterRequest.Change(String job, JobChange change) -> change(job, change, now);
-            case MasterRequest.Jobs(String job) -> new MasterAnswer.Jobs(job.isEmpty() ? views() : List.of(find(job).view()));
+            case MasterRequest.Jobs(String job) ->
+                new MasterAnswer.Jobs(
+                        job.isEmpty() ? views() : List.of(find(job).view()));
             case MasterRequest.Logs(String job, long from) -> find(job).journal.after(from);
             case MasterRequest.Workers() -> new MasterAnswer.Workers(slots.view());
             case MasterRequest.Register(NodeId node, int size) -> {
@@ -117,11 +119,13 @@ final class Master {
     private MasterAnswer submit(MasterRequest.Submit submit, Owner asker, Instant now) {
         JobPlan plan = submit.plan();
         String id = JobNames.id(plan, submit.request());
-        MasterJob job = JobNames.earlier(views(), submit).map(it -> jobs.get(it.id())).orElse(null);
+        MasterJob job =
+                JobNames.earlier(views(), submit).map(it -> jobs.get(it.id())).orElse(null);
         if (job == null && isLearning(now)) {
             return MasterAnswer.Elsewhere.UNATTENDED; // the client asks again
         } else if (job == null) {
-            job = new MasterJob(new JobRecord(id, plan, JobState.RUNNING, 0, 0, now, Optional.empty(), asker.uris()), now);
+            job = new MasterJob(
+                    new JobRecord(id, plan, JobState.RUNNING, 0, 0, now, Optional.empty(), asker.uris()), now);
             jobs.put(id, job);
             job.journal.add(now, "submitted");
             drive(job, now);
@@ -324,20 +328,11 @@ final class Master {
     /// Adds a job, or a driver of it, that a master without records learns about from a report. The job gets the
     /// state that corresponds to the last order that its driver has received.
     private void adopt(MasterRequest.Report report, Instant now) {
-        MasterJob before = jobs.get(report.of().job());
-        int attempt = report.of().attempt();
-        JobRecord record = new JobRecord(
-                report.of().job(),
-                report.plan(),
-                JobState.after(report.order()),
-                attempt,
-                before == null ? attempt - 1 : Math.min(before.record.attemptsBefore(), attempt - 1),
-                before == null ? now : before.record.submitted(),
-                Optional.empty(),
-                before == null || !report.owner().isEmpty() ? report.owner() : before.record.owner());
+        Optional<MasterJob> before = Optional.ofNullable(jobs.get(report.of().job()));
+        JobRecord record = JobRecord.reported(report, before.map(it -> it.record), now);
         MasterJob job = new MasterJob(record, now);
         jobs.put(record.id(), job);
-        job.journal.add(now, "driver " + attempt + " has reported the job");
+        job.journal.add(now, "driver " + record.attempt() + " has reported the job");
         effects.add(new MasterEffect.Save(record));
     }
 

@@ -259,10 +259,11 @@ public final class MasterClient {
     private void launch(StoreSettings settings, Duration patience) throws InterruptedException {
         if (runtime.spawn(kind.startMaster(settings).within(patience)).outcome() instanceof Outcome.Failed<?> failed) {
             if (failed.failure() instanceof Failure.Threw threw) {
-                throw JobException.denialIn(threw).orElseGet(() -> new JobException(
-                        Kind.MASTER,
-                        "no master can be started with " + settings.text() + ": " + threw.message(),
-                        Optional.of(threw)));
+                throw JobException.denialIn(threw)
+                        .orElseGet(() -> new JobException(
+                                Kind.MASTER,
+                                "no master can be started with " + settings.text() + ": " + threw.message(),
+                                Optional.of(threw)));
             }
             if (failed.failure() instanceof Failure.Denied || failed.failure() instanceof Failure.Incompatible) {
                 throw refused(failed.failure());

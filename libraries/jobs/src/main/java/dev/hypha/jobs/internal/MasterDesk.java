@@ -60,7 +60,9 @@ final class MasterDesk {
     }
 
     private List<JobView> visible() {
-        return master.views().stream().filter(job -> call.allows(actions.see(job))).toList();
+        return master.views().stream()
+                .filter(job -> call.allows(actions.see(job)))
+                .toList();
     }
 
     private JobView shown(JobView job) {
@@ -72,7 +74,8 @@ final class MasterDesk {
         List<JobView> meant = master.views().stream()
                 .filter(job -> job.id().equals(wanted) || job.name().equals(wanted))
                 .toList();
-        List<JobView> seen = meant.stream().filter(job -> call.allows(actions.see(job))).toList();
+        List<JobView> seen =
+                meant.stream().filter(job -> call.allows(actions.see(job))).toList();
         return JobNames.find(seen.isEmpty() ? meant.reversed().stream().limit(1).toList() : seen, wanted);
     }
 
@@ -86,7 +89,10 @@ final class MasterDesk {
         List<String> seen = visible().stream().map(JobView::id).toList();
         return new MasterAnswer.Workers(all.nodes().stream()
                 .map(it -> new NodeSlots(
-                        it.node(), it.size(), it.used(), it.jobs().stream().filter(seen::contains).toList()))
+                        it.node(),
+                        it.size(),
+                        it.used(),
+                        it.jobs().stream().filter(seen::contains).toList()))
                 .toList());
     }
 }

@@ -10,9 +10,12 @@ final class MasterJob {
     JobRecord record;
     Instant heard;
     Instant driven;
-    @Nullable JobNews news;
+
+    @Nullable
+    JobNews news;
     /// The ended record for which a cancel has come.
-    @Nullable JobRecord givenUp;
+    @Nullable
+    JobRecord givenUp;
 
     MasterJob(JobRecord record, Instant now) {
         this.record = record;
@@ -33,6 +36,7 @@ final class MasterJob {
                 record.attempt(),
                 Optional.ofNullable(news),
                 record.end(),
-                Optional.of(record.plan()), record.owner());
+                Optional.of(record.plan()),
+                record.owner());
     }
 }

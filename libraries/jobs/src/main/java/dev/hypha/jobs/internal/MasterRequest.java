@@ -78,7 +78,14 @@ public sealed interface MasterRequest {
     /// @param order the last order that the driver received, for a master that has lost the job's record
     /// @param owner the job's owner, for such a master too
     record Report(
-            DriverId of, JobPlan plan, int execution, JobNews news, List<String> lines, long from, DriverOrder order, List<String> owner)
+            DriverId of,
+            JobPlan plan,
+            int execution,
+            JobNews news,
+            List<String> lines,
+            long from,
+            DriverOrder order,
+            List<String> owner)
             implements MasterRequest {
         /// Copies the list.
         public Report {

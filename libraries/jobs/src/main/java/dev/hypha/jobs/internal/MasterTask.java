@@ -104,7 +104,9 @@ public final class MasterTask {
     /// Answers a request to a node, whether it leads or not.
     public static MasterAnswer ask(JobRequest call, MasterRequest request) {
         Hosted here = call.hosted();
-        return here.master().map(it -> it.answer(call, request)).orElseGet(() -> new MasterAnswer.Elsewhere(here.attends()));
+        return here.master()
+                .map(it -> it.answer(call, request))
+                .orElseGet(() -> new MasterAnswer.Elsewhere(here.attends()));
     }
 
     private synchronized MasterAnswer answer(JobRequest call, MasterRequest request) {

@@ -50,10 +50,12 @@ public record StoreSettings(String store, Map<String, String> options) {
 
     /// The files, folders and places in buckets that the options name.
     public List<JobPath> paths() {
-        return new TreeMap<>(options).entrySet().stream()
-                .filter(each -> each.getKey().equals("path") || each.getKey().endsWith("-file"))
-                .map(each -> JobPath.of(each.getValue().strip()))
-                .toList();
+        return new TreeMap<>(options)
+                .entrySet().stream()
+                        .filter(each ->
+                                each.getKey().equals("path") || each.getKey().endsWith("-file"))
+                        .map(each -> JobPath.of(each.getValue().strip()))
+                        .toList();
     }
 
     CheckpointStore open() {

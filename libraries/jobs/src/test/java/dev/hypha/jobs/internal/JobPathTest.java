@@ -32,7 +32,9 @@ class JobPathTest {
     }
 
     private void assertLeads(String path, String... places) {
-        assertEquals(Stream.of(places).map(it -> top + "/" + it).toList(), JobPath.of(top + "/" + path).targets());
+        assertEquals(
+                Stream.of(places).map(it -> top + "/" + it).toList(),
+                JobPath.of(top + "/" + path).targets());
     }
 
     @Test

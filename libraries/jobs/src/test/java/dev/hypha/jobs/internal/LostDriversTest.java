@@ -19,7 +19,9 @@ class LostDriversTest {
     private record News(NodeId driver, List<NodeId> workers, boolean hasProgressed) implements JobNews {}
 
     private JobView job() {
-        return ((MasterAnswer.Jobs) master.on(new MasterRequest.Jobs("views"), NOW)).jobs().getFirst();
+        return ((MasterAnswer.Jobs) master.on(new MasterRequest.Jobs("views"), NOW))
+                .jobs()
+                .getFirst();
     }
 
     private void loseDrivers(int count, boolean haveProgressed) {

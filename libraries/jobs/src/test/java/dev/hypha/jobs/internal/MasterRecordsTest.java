@@ -37,7 +37,8 @@ class MasterRecordsTest {
                 1,
                 0,
                 Instant.EPOCH,
-                Optional.of(new PlainJob.Ending(JobState.FAILED, failure)), List.of());
+                Optional.of(new PlainJob.Ending(JobState.FAILED, failure)),
+                List.of());
     }
 
     private static MasterEffect save(String id) {

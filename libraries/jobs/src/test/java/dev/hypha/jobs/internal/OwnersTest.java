@@ -19,7 +19,8 @@ class OwnersTest {
 
     private List<String> report(Owner known) {
         JobNews news = new PlainJob.News(new NodeId("one"), List.of());
-        MasterRequest report = new MasterRequest.Report(DRIVER, PLAN, 0, news, List.of(), 0, DriverOrder.GO, known.uris());
+        MasterRequest report =
+                new MasterRequest.Report(DRIVER, PLAN, 0, news, List.of(), 0, DriverOrder.GO, known.uris());
         return ((MasterAnswer.Noted) master.on(report, NOW)).owner();
     }
 

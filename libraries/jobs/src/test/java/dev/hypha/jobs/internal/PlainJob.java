@@ -56,12 +56,12 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
         @Override
         public String name() {
             return "graph";
-    }
+        }
 
-    @Override
-    public String noun() {
-        return "plain job";
-    }
+        @Override
+        public String noun() {
+            return "plain job";
+        }
 
         @Override
         public Question<?> ask(MasterRequest request, Optional<Identity> user) {
@@ -134,7 +134,8 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
                         attempt,
                         before,
                         submitted,
-                        failure.equals("-") ? Optional.empty() : Optional.of(new Ending(state, failure)), List.of());
+                        failure.equals("-") ? Optional.empty() : Optional.of(new Ending(state, failure)),
+                        List.of());
             } catch (IOException e) {
                 throw new JobException(JobException.Kind.RECORD, "damaged");
             }

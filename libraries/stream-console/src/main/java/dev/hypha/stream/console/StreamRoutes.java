@@ -102,8 +102,7 @@ final class StreamRoutes {
                         .query(NAME, STATE, QueryParameter.LIMIT)
                         .answers(StreamList.class, translated(this::list)),
                 seeing("/streams/{id}", "Returns the state of a stream, its steps, and what it waits for.")
-                        .answers(
-                                StreamRow.class, translated(this::status)),
+                        .answers(StreamRow.class, translated(this::status)),
                 seeing("/streams/{id}/logs", "Returns the log of a stream.")
                         .answers(
                                 StreamLogs.class,
@@ -161,7 +160,10 @@ final class StreamRoutes {
     }
 
     private StreamRow status(ApiRequest request) throws InterruptedException {
-        return StreamRow.of(readsAll(request) ? watch.status(request.path("id")) : job(request).statusWithOwner());
+        return StreamRow.of(
+                readsAll(request)
+                        ? watch.status(request.path("id"))
+                        : job(request).statusWithOwner());
     }
 
     private StreamRow takeOver(ApiRequest request) throws InterruptedException {
@@ -185,12 +187,13 @@ final class StreamRoutes {
     private StreamList list(ApiRequest request) throws InterruptedException {
         List<State> states = request.get(STATE);
         String name = request.get(NAME).toLowerCase(Locale.ROOT);
-        List<StreamRow> found = (readsAll(request) ? watch.owned() : StreamCluster.jobsWithOwners(runtime)).stream()
-                .sorted(Comparator.comparing(OwnedStream::status, StreamWatch.ORDER))
-                .map(StreamRow::of)
-                .filter(job -> states.isEmpty() || states.contains(job.state()))
-                .filter(job -> job.name().toLowerCase(Locale.ROOT).contains(name))
-                .toList();
+        List<StreamRow> found = (readsAll(request) ? watch.owned() : StreamCluster.jobsWithOwners(runtime))
+                .stream()
+                        .sorted(Comparator.comparing(OwnedStream::status, StreamWatch.ORDER))
+                        .map(StreamRow::of)
+                        .filter(job -> states.isEmpty() || states.contains(job.state()))
+                        .filter(job -> job.name().toLowerCase(Locale.ROOT).contains(name))
+                        .toList();
         return new StreamList(
                 found.stream().limit(request.get(QueryParameter.LIMIT)).toList(), found.size(), watch.stale());
     }
@@ -221,7 +224,8 @@ final class StreamRoutes {
         return changed(request, "asked to resume", job, change.isEmpty() ? job.resume() : job.resume(change::apply));
     }
 
-    private StreamRow changed(ApiRequest request, String verb, SubmittedStream job, StreamStatus status) throws InterruptedException {
+    private StreamRow changed(ApiRequest request, String verb, SubmittedStream job, StreamStatus status)
+            throws InterruptedException {
         tell(request, status.id(), verb + " the job " + status.name());
         long answered = System.nanoTime();
         OwnedStream owned = new OwnedStream(status, job.statusWithOwner().owner());

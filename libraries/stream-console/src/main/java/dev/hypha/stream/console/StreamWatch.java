@@ -26,7 +26,8 @@ final class StreamWatch implements MasterWatch.Source {
     private static final TaskQuery MASTERS = new TaskQuery("dev.hypha.stream.lead", List.of(), false, 1);
 
     /// The unfinished ones first, then the latest first.
-    static final Comparator<StreamStatus> ORDER = Comparator.comparing((StreamStatus it) -> it.state().isEnd())
+    static final Comparator<StreamStatus> ORDER = Comparator.comparing(
+                    (StreamStatus it) -> it.state().isEnd())
             .thenComparing(StreamStatus::submitted, Comparator.reverseOrder());
 
     private final ClusterRuntime runtime;
@@ -82,7 +83,10 @@ final class StreamWatch implements MasterWatch.Source {
 
     /// All streams, in their [#ORDER].
     List<ObservedStream> streams() {
-        return copy.jobs().stream().map(Entry::observed).sorted(Comparator.comparing(ObservedStream::status, ORDER)).toList();
+        return copy.jobs().stream()
+                .map(Entry::observed)
+                .sorted(Comparator.comparing(ObservedStream::status, ORDER))
+                .toList();
     }
 
     /// All streams with their owners, in any order.

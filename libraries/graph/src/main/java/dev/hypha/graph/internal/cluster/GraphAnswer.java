@@ -37,7 +37,8 @@ sealed interface GraphAnswer {
     @WireType(name = "dev.hypha.graph.MasterAnswer$Jobs")
     record Jobs(List<JobStatus> statuses, @Nullable List<List<String>> owners) implements GraphAnswer {
         JobView view(int index) {
-            return Statuses.view(statuses.get(index), owners == null || index >= owners.size() ? List.of() : owners.get(index));
+            return Statuses.view(
+                    statuses.get(index), owners == null || index >= owners.size() ? List.of() : owners.get(index));
         }
     }
 
@@ -65,7 +66,10 @@ sealed interface GraphAnswer {
             case Leading(long term, MasterSettings settings) ->
                 new MasterAnswer.Leading(term, GraphPlan.settings(settings));
             case Refused(String message) -> new MasterAnswer.Refused(message);
-            case Jobs it -> new MasterAnswer.Jobs(IntStream.range(0, it.statuses.size()).mapToObj(it::view).toList());
+            case Jobs it ->
+                new MasterAnswer.Jobs(IntStream.range(0, it.statuses.size())
+                        .mapToObj(it::view)
+                        .toList());
             case Lines(List<String> lines, long next) -> new MasterAnswer.Lines(lines, next);
             case Workers(List<WorkerStatus> nodes) ->
                 new MasterAnswer.Workers(nodes.stream().map(Statuses::slots).toList());
@@ -83,7 +87,9 @@ sealed interface GraphAnswer {
                 new Leading(term, GraphPlan.settings(settings));
             case MasterAnswer.Refused(String message) -> new Refused(message);
             case MasterAnswer.Jobs(List<JobView> jobs) ->
-                new Jobs(jobs.stream().map(Statuses::status).toList(), jobs.stream().map(JobView::owner).toList());
+                new Jobs(
+                        jobs.stream().map(Statuses::status).toList(),
+                        jobs.stream().map(JobView::owner).toList());
             case MasterAnswer.Lines(List<String> lines, long next) -> new Lines(lines, next);
             case MasterAnswer.Workers(List<NodeSlots> nodes) ->
                 new Workers(nodes.stream().map(Statuses::status).toList());

@@ -44,10 +44,11 @@ public final class GraphKind implements JobKind {
 
     @Override
     public Question<?> ask(MasterRequest request, Optional<Identity> user) {
-        Call<GraphAnswer> call = switch (GraphRequest.of(request, user.map(Identity::uri).orElse(null))) {
-            case GraphRequest.OfClient it -> JobFunctionsCalls.serve(GraphRequest.PROTOCOL, it);
-            case GraphRequest.OfNode it -> JobFunctionsCalls.coordinate(GraphRequest.PROTOCOL, it);
-        };
+        Call<GraphAnswer> call =
+                switch (GraphRequest.of(request, user.map(Identity::uri).orElse(null))) {
+                    case GraphRequest.OfClient it -> JobFunctionsCalls.serve(GraphRequest.PROTOCOL, it);
+                    case GraphRequest.OfNode it -> JobFunctionsCalls.coordinate(GraphRequest.PROTOCOL, it);
+                };
         return new Question<>(call, GraphAnswer::read);
     }
 

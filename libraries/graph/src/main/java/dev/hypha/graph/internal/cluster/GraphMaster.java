@@ -53,7 +53,9 @@ public final class GraphMaster {
     /// As [#jobs], with the owner of each.
     public List<OwnedJob> jobsWithOwners(MasterRequest request) throws InterruptedException {
         try {
-            return client.jobs(request, patience).stream().map(job -> new OwnedJob(Statuses.status(job), job.ownerName())).toList();
+            return client.jobs(request, patience).stream()
+                    .map(job -> new OwnedJob(Statuses.status(job), job.ownerName()))
+                    .toList();
         } catch (JobException e) {
             throw translated(e);
         }

@@ -70,7 +70,8 @@ public record GraphPlan(JobSpec spec) implements JobPlan {
             return Stream.of("path", "vertices").flatMap(key -> Stream.ofNullable(source.get(key)));
         }
         return EngineAccess.access().source(spec) instanceof EdgeListSource pair
-                ? Stream.concat(Stream.of(pair.edges()), pair.vertices().stream()).map(Path::toString)
+                ? Stream.concat(Stream.of(pair.edges()), pair.vertices().stream())
+                        .map(Path::toString)
                 : Stream.of(".e", ".v").map(suffix -> source.get("path") + suffix);
     }
 

@@ -98,11 +98,13 @@ sealed interface GraphRequest {
     default MasterRequest read() {
         return switch (this) {
             case Who() -> new MasterRequest.Who();
-            case Submit(String request, JobSpec spec, _) -> new MasterRequest.Submit(request, new GraphPlan(spec));
-            case TakeOver(String job, _) -> new MasterRequest.TakeOver(job);
-            case Wish(String job, JobWish wish, _) -> new MasterRequest.Change(job, JobChange.valueOf(wish.name()));
-            case Jobs(String job, _) -> new MasterRequest.Jobs(job);
-            case Logs(String job, long from, _) -> new MasterRequest.Logs(job, from);
+            case Submit(String request, JobSpec spec, String _) ->
+                new MasterRequest.Submit(request, new GraphPlan(spec));
+            case TakeOver(String job, String _) -> new MasterRequest.TakeOver(job);
+            case Wish(String job, JobWish wish, String _) ->
+                new MasterRequest.Change(job, JobChange.valueOf(wish.name()));
+            case Jobs(String job, String _) -> new MasterRequest.Jobs(job);
+            case Logs(String job, long from, String _) -> new MasterRequest.Logs(job, from);
             case Workers _ -> new MasterRequest.Workers();
             case Register(NodeId node, int slots) -> new MasterRequest.Register(node, slots);
             case Leave(NodeId node) -> new MasterRequest.Leave(node);
@@ -116,7 +118,8 @@ sealed interface GraphRequest {
                         new GraphNews(it.news),
                         it.lines,
                         it.from,
-                        it.order, Objects.requireNonNullElse(it.owner, List.of()));
+                        it.order,
+                        Objects.requireNonNullElse(it.owner, List.of()));
             case Ended(DriverId of, JobEnd end) -> new MasterRequest.Ended(of, new GraphEnding(end));
         };
     }
@@ -127,7 +130,8 @@ sealed interface GraphRequest {
             case MasterRequest.Who() -> new Who();
             case MasterRequest.Submit(String name, JobPlan plan) -> new Submit(name, GraphPlan.spec(plan), user);
             case MasterRequest.TakeOver(String job) -> new TakeOver(job, user);
-            case MasterRequest.Change(String job, JobChange change) -> new Wish(job, JobWish.valueOf(change.name()), user);
+            case MasterRequest.Change(String job, JobChange change) ->
+                new Wish(job, JobWish.valueOf(change.name()), user);
             case MasterRequest.Jobs(String job) -> new Jobs(job, user);
             case MasterRequest.Logs(String job, long from) -> new Logs(job, from, user);
             case MasterRequest.Workers() -> new Workers(user);
@@ -143,7 +147,8 @@ sealed interface GraphRequest {
                         GraphNews.of(it.news()),
                         it.lines(),
                         it.from(),
-                        it.order(), it.owner());
+                        it.order(),
+                        it.owner());
             case MasterRequest.Ended(DriverId of, JobEnding end) -> new Ended(of, GraphEnding.of(end));
         };
     }

@@ -136,7 +136,8 @@ final class RecordFormat {
                     in.readInt(),
                     in.readInt(),
                     Instant.ofEpochMilli(in.readLong()),
-                    in.readBoolean() ? Optional.of(readEnd(in)) : Optional.empty(), readOwner(in));
+                    in.readBoolean() ? Optional.of(readEnd(in)) : Optional.empty(),
+                    readOwner(in));
         } catch (IOException | IllegalArgumentException e) {
             throw new JobException(Kind.RECORD, "the record of a job cannot be read: " + e.getMessage());
         }

@@ -33,7 +33,8 @@ public final class Statuses {
                 status.news().attempt(),
                 GraphNews.known(status.news()),
                 status.end().map(GraphEnding::new),
-                Optional.empty(), owner);
+                Optional.empty(),
+                owner);
     }
 
     /// The status of a node, as users see it.

@@ -58,14 +58,15 @@ class GraphMessagesTest {
                         Stream.of(
                                 new GraphRequest.Who(),
                                 new GraphRequest.Submit("00000001", SPEC, USER),
- new GraphRequest.TakeOver("ranks", USER),
+                                new GraphRequest.TakeOver("ranks", USER),
                                 new GraphRequest.Jobs("ranks", USER),
                                 new GraphRequest.Logs("ranks", 7, USER),
                                 new GraphRequest.Workers(USER),
                                 new GraphRequest.Register(NODE, 2),
                                 new GraphRequest.Leave(NODE),
                                 new GraphRequest.Allocate(DRIVER, 1, 3, 2, List.of(NODE), true),
-                                new GraphRequest.Report(DRIVER, SPEC, 1, NEWS, List.of("a line"), 5, DriverOrder.PAUSE, List.of(USER)),
+                                new GraphRequest.Report(
+                                        DRIVER, SPEC, 1, NEWS, List.of("a line"), 5, DriverOrder.PAUSE, List.of(USER)),
                                 new GraphRequest.Ended(DRIVER, new JobEnd(Optional.empty(), "HYP-GRAPH-003 x"))),
                         Arrays.stream(JobWish.values()).map(wish -> new GraphRequest.Wish("ranks", wish, USER)))
                 .toList();

@@ -75,7 +75,8 @@ class RecordFormatTest {
                 .source("edges", Map.of("path", "~/edges"))
                 .algorithm("wcc", Map.of())
                 .build();
-        assertKept(new JobRecord("old", new GraphPlan(spec), JobState.PAUSED, 1, 1, Instant.EPOCH, Optional.empty(), List.of()));
+        assertKept(new JobRecord(
+                "old", new GraphPlan(spec), JobState.PAUSED, 1, 1, Instant.EPOCH, Optional.empty(), List.of()));
     }
 
     private static JobRecord owned(List<String> owner) {
@@ -86,11 +87,13 @@ class RecordFormatTest {
     @Test
     void theOwnerKeepsItsFormBehindARecordThatEarlierMastersRead() throws IOException {
         JobRecord job = owned(List.of("spiffe://shop/client/orders", "spiffe://shop/client/console"));
-        String stored = Files.readString(Path.of("src/test/resources/dev/hypha/graph/record-with-owner-1.hex")).strip();
+        String stored = Files.readString(Path.of("src/test/resources/dev/hypha/graph/record-with-owner-1.hex"))
+                .strip();
 
         String written = HexFormat.of().formatHex(RecordFormat.write(job).array());
         assertEquals(stored, written);
         assertEquals(job, RecordFormat.read(ByteBuffer.wrap(HexFormat.of().parseHex(stored))));
-        assertTrue(written.startsWith(HexFormat.of().formatHex(RecordFormat.write(owned(List.of())).array())));
+        assertTrue(written.startsWith(
+                HexFormat.of().formatHex(RecordFormat.write(owned(List.of())).array())));
     }
 }

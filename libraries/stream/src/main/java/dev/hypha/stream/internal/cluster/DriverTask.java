@@ -48,14 +48,17 @@ public final class DriverTask {
         this.task = task;
         this.plan = plan;
         this.here = Hosted.by(task.runtime(), kind);
-        this.master = new DriverLink(
-                id, plan, task, kind, this::news);
+        this.master = new DriverLink(id, plan, task, kind, this::news);
     }
 
     /// A job without new input makes no checkpoints, but confirms its last one.
     private StreamPlan.News news(List<NodeId> workers) {
         StreamProgress now = progress.get();
-        return new StreamPlan.News(task.node(), workers, now, now.checkpointAt().filter(begun::isBefore).isPresent());
+        return new StreamPlan.News(
+                task.node(),
+                workers,
+                now,
+                now.checkpointAt().filter(begun::isBefore).isPresent());
     }
 
     /// Drives the job until it ends, or another driver has it.
@@ -77,7 +80,8 @@ public final class DriverTask {
         }
     }
 
-    private StreamPlan.Ending drive(Supplier<Job> opener, BiFunction<Owner, String, Call<?>> work, DriverMetrics metrics)
+    private StreamPlan.Ending drive(
+            Supplier<Job> opener, BiFunction<Owner, String, Call<?>> work, DriverMetrics metrics)
             throws InterruptedException {
         try {
             Owner owner = master.awaitAdmission();

@@ -52,7 +52,8 @@ public final class SpecPaths {
             return JobPath.input(path, Optional.of(pattern).filter(it -> !it.isEmpty()));
         }
         int name = Math.max(path.lastIndexOf('/', star), path.lastIndexOf('\\', star)) + 1;
-        return JobPath.input(path.substring(0, name), Optional.of(path.substring(name).replace('\\', '/')));
+        return JobPath.input(
+                path.substring(0, name), Optional.of(path.substring(name).replace('\\', '/')));
     }
 
     private static void add(@Nullable Object value, boolean isPath, List<JobPath> paths) {
@@ -66,7 +67,9 @@ public final class SpecPaths {
     }
 
     private static boolean isText(@Nullable Object value) {
-        return value != null && !(value instanceof Map || value instanceof List) && !value.toString().isBlank();
+        return value != null
+                && !(value instanceof Map || value instanceof List)
+                && !value.toString().isBlank();
     }
 
     private static boolean namesPath(Object key) {

@@ -30,7 +30,8 @@ public record StreamPlan(
     public record Checked(StreamPreview preview, StoreSettings store) {}
 
     /// A driver's report.
-    public record News(NodeId driver, List<NodeId> workers, StreamProgress progress, boolean hasProgressed) implements JobNews {}
+    public record News(NodeId driver, List<NodeId> workers, StreamProgress progress, boolean hasProgressed)
+            implements JobNews {}
 
     /// How a job has ended.
     public record Ending(JobState how, String failure, StreamProgress progress) implements JobEnding {}
@@ -58,7 +59,9 @@ public record StreamPlan(
 
     @Override
     public List<JobPath> paths() {
-        return Stream.concat(SpecPaths.of(sections()).stream(), checkpoints.paths().stream()).distinct().toList();
+        return Stream.concat(SpecPaths.of(sections()).stream(), checkpoints.paths().stream())
+                .distinct()
+                .toList();
     }
 
     @Override
