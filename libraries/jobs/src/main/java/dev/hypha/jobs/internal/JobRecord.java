@@ -14,7 +14,7 @@ import java.util.Optional;
 ///     those do not count towards the limit
 /// @param submitted when it was submitted
 /// @param end the job's outcome, if it has ended
-/// @param owner as [Owner#uris] has it
+/// @param owner the identities of its owner; none if that is unknown
 public record JobRecord(
         String id,
         JobPlan plan,

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A call of one of the functions of jobs, on the node that runs it. It asks the node's [Gate] about [JobActions].
+/// A call of one of the functions of jobs, on the node that runs it. It asks the node's gate about [JobActions].
 /// Methods throw a [JobException] if the policy refuses.
 public final class JobRequest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
