@@ -7,6 +7,7 @@ import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.jobs.internal.JobCheck;
 import dev.hypha.jobs.internal.JobException;
+import dev.hypha.jobs.internal.JobUser;
 import dev.hypha.jobs.internal.JobView;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterClient;
@@ -15,6 +16,7 @@ import dev.hypha.jobs.internal.NodeSlots;
 import dev.hypha.jobs.internal.StoreSettings;
 import dev.hypha.spi.StableHash;
 import dev.hypha.stream.internal.cluster.Messages;
+import dev.hypha.stream.internal.cluster.SpecPaths;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -88,7 +90,11 @@ public final class StreamCluster {
             placement = Placement.ANY; // the node reports it with the other mistakes
         }
         Call<String> check = StreamFunctionsCalls.check(spec.json(), submission).on(placement);
-        return Messages.read(ask(() -> JobCheck.DEFAULT.run(runtime, check)), StreamPlan.Checked.class);
+        String checked = ask(() -> {
+            JobUser.admitCheck(runtime, StreamKind.STREAM, SpecPaths.of(spec.values));
+            return JobCheck.DEFAULT.run(runtime, check);
+        });
+        return Messages.read(checked, StreamPlan.Checked.class);
     }
 
     /// Finds a job by its id or name.
@@ -101,8 +107,13 @@ public final class StreamCluster {
 
     /// All stream jobs, in the order of their submission. Empty if the cluster has never had one.
     public static List<StreamStatus> jobs(DistributedRuntime runtime) throws InterruptedException {
+        return jobsWithOwners(runtime).stream().map(OwnedStream::status).toList();
+    }
+
+    /// As [#jobs], with the owner of each. Both have only the jobs that the policy lets the caller see.
+    public static List<OwnedStream> jobsWithOwners(DistributedRuntime runtime) throws InterruptedException {
         return ifLed(runtime, new MasterRequest.Jobs("")).orElse(null) instanceof MasterAnswer.Jobs(List<JobView> jobs)
-                ? jobs.stream().map(StreamStatus::of).toList()
+                ? jobs.stream().map(OwnedStream::of).toList()
                 : List.of();
     }
 
@@ -111,14 +122,29 @@ public final class StreamCluster {
     public interface Listing {
         /// All stream jobs. Throws a [StreamException] if no master answers.
         List<StreamStatus> jobs() throws InterruptedException;
+
+        /// The same with the owner of each, as far as this listing knows it.
+        default List<OwnedStream> jobsWithOwners() throws InterruptedException {
+            return jobs().stream().map(job -> new OwnedStream(job, "")).toList();
+        }
     }
 
     /// A listing for a caller that polls.
     public static Listing listing(DistributedRuntime runtime) {
         MasterClient master = new MasterClient(runtime, StreamKind.STREAM);
-        return () -> ask(() -> master.jobs(new MasterRequest.Jobs(""), PATIENCE)).stream()
-                .map(StreamStatus::of)
-                .toList();
+        return new Listing() {
+            @Override
+            public List<StreamStatus> jobs() throws InterruptedException {
+                return jobsWithOwners().stream().map(OwnedStream::status).toList();
+            }
+
+            @Override
+            public List<OwnedStream> jobsWithOwners() throws InterruptedException {
+                return ask(() -> master.jobs(new MasterRequest.Jobs(""), PATIENCE)).stream()
+                        .map(OwnedStream::of)
+                        .toList();
+            }
+        };
     }
 
     /// A node that can run workers of streams.
@@ -178,6 +204,9 @@ public final class StreamCluster {
         } catch (JobException e) {
             throw new StreamException(StreamException.Kind.REQUEST, e.reason(), e);
         } catch (CallFailedException e) {
+            JobException.denialIn(e.failure()).ifPresent(denial -> {
+                throw new StreamException(StreamException.Kind.REQUEST, denial.reason(), denial);
+            });
             String message = e.failure().message();
             int own = message.indexOf("HYP-STREAM-");
             throw own < 0

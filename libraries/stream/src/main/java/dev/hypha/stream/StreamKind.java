@@ -12,9 +12,11 @@ import dev.hypha.jobs.internal.JobRecord;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.security.Identity;
 import dev.hypha.stream.internal.cluster.Messages;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 
 /// Streams as a kind of job.
@@ -40,7 +42,12 @@ final class StreamKind implements JobKind {
     }
 
     @Override
-    public JobKind.Question<?> ask(MasterRequest request) {
+    public String noun() {
+        return "stream";
+    }
+
+    @Override
+    public JobKind.Question<?> ask(MasterRequest request, Optional<Identity> user) {
         if (request instanceof MasterRequest.Who) {
             return new JobKind.Question<>(
                     StreamFunctionsCalls.serve(""),
@@ -48,7 +55,7 @@ final class StreamKind implements JobKind {
                             ? new MasterAnswer.Elsewhere(Optional.empty())
                             : Messages.read(answer, MasterAnswer.class));
         }
-        String message = Messages.write(request);
+        String message = Messages.write(request, user.stream().toList());
         return new JobKind.Question<>(
                 Messages.isOfClient(request)
                         ? StreamFunctionsCalls.serve(message)
@@ -59,6 +66,11 @@ final class StreamKind implements JobKind {
     @Override
     public Call<?> startMaster(StoreSettings settings) {
         return StreamFunctionsCalls.startMaster(Messages.write(settings));
+    }
+
+    @Override
+    public Call<?> admitAhead(String user, boolean startsMaster, List<String> paths) {
+        return StreamFunctionsCalls.admitAhead(user, startsMaster, paths);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.job;
 
 import dev.hypha.stream.StreamProgram;
 import dev.hypha.stream.Windows;
+import dev.hypha.stream.connect.FunctionSink;
 import dev.hypha.stream.connect.Generator;
 import dev.hypha.stream.spi.StreamExtension;
 import dev.hypha.text.Options;
@@ -14,6 +15,10 @@ public final class JobPrograms implements StreamExtension {
     @Override
     public Map<String, Function<Options, StreamProgram>> programs() {
         return Map.of(
+                "calls",
+                _ -> (in, out) -> in.events(
+                                "ticks", Long.class, Generator.of(n -> n).perSecond(20))
+                        .to(out.sink("receipts", FunctionSink.calling(_ -> ReceiptsCalls.send()))),
                 "ticks",
                 options -> ticks(
                         options.text("state", "per-digit"),

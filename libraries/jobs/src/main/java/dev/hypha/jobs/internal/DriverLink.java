@@ -2,6 +2,7 @@ package dev.hypha.jobs.internal;
 
 import dev.hypha.NodeId;
 import dev.hypha.TaskContext;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -24,6 +25,7 @@ public final class DriverLink implements AutoCloseable {
 
     private final DriverId id;
     private final JobPlan plan;
+    private final JobKind kind;
     private final Function<List<NodeId>, JobNews> news;
     private final MasterClient client;
     private final InstantSource clock = InstantSource.system();
@@ -33,6 +35,7 @@ public final class DriverLink implements AutoCloseable {
     private long firstLine;
     private @Nullable Consumer<DriverOrder> orders;
     private DriverOrder order = DriverOrder.GO;
+    private @Nullable Owner owner;
 
     /// The last execution that slots were requested for, and the last one that got any.
     private int asked = -1;
@@ -51,6 +54,7 @@ public final class DriverLink implements AutoCloseable {
     public DriverLink(DriverId id, JobPlan plan, TaskContext task, JobKind kind, Function<List<NodeId>, JobNews> news) {
         this.id = id;
         this.plan = plan;
+        this.kind = kind;
         this.news = news;
         this.client = new MasterClient(task.runtime(), kind);
         this.teller = new BackgroundLoop("job-reports-" + id.job(), this::tell);
@@ -90,14 +94,40 @@ public final class DriverLink implements AutoCloseable {
     private Duration tell() throws InterruptedException {
         MasterRequest.Report report = await();
         try {
-            if (client.ask(report, Duration.ZERO) instanceof MasterAnswer.Noted(DriverOrder wanted)) {
+            if (client.ask(report, Duration.ZERO) instanceof MasterAnswer.Noted noted) {
                 forget(report);
-                take(wanted);
+                learn(Owner.ofUris(noted.owner()));
+                take(noted.order());
             }
         } catch (JobException e) {
             LOG.debug("no master accepts the report of the driver of {}: {}", id.job(), e.getMessage());
         }
         return PAUSE;
+    }
+
+    /// The master of an earlier release names no owner, and must not make the driver forget it.
+    private synchronized void learn(Owner named) {
+        if (owner == null || !named.chain().isEmpty()) {
+            owner = named;
+            notifyAll();
+        }
+    }
+
+    /// Waits until a master has named the job's owner, checks that owner's rights, and returns it. Called by the
+    /// driver's thread.
+    ///
+    /// @throws JobException if the policy refuses the job
+    public Owner awaitAdmission() throws InterruptedException {
+        Owner known = awaitOwner();
+        JobRequest.current(kind).admitRun(id, plan, known);
+        return known;
+    }
+
+    private synchronized Owner awaitOwner() throws InterruptedException {
+        while (owner == null) {
+            wait();
+        }
+        return owner;
     }
 
     /// The master's last order.
@@ -118,7 +148,15 @@ public final class DriverLink implements AutoCloseable {
 
     private synchronized MasterRequest.Report report() {
         List<NodeId> nodes = asked == execution ? workers : List.of();
-        return new MasterRequest.Report(id, plan, asked, news.apply(nodes), List.copyOf(lines), firstLine, order);
+        return new MasterRequest.Report(
+                id,
+                plan,
+                asked,
+                news.apply(nodes),
+                List.copyOf(lines),
+                firstLine,
+                order,
+                owner == null ? List.of() : owner.uris());
     }
 
     private synchronized void forget(MasterRequest.Report report) {
@@ -209,9 +247,8 @@ public final class DriverLink implements AutoCloseable {
             if (!last.lines().isEmpty()) { // the log of a job that has ended takes no more lines
                 client.ask(last, FAREWELL);
             }
-            while (client.ask(new MasterRequest.Ended(id, end), FAREWELL)
-                            instanceof MasterAnswer.Noted(DriverOrder unheardOf)
-                    && unheardOf == DriverOrder.GO) {
+            while (client.ask(new MasterRequest.Ended(id, end), FAREWELL) instanceof MasterAnswer.Noted unheardOf
+                    && unheardOf.order() == DriverOrder.GO) {
                 client.ask(report(), FAREWELL);
             }
         } catch (JobException e) {

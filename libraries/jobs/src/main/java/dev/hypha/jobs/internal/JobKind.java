@@ -2,7 +2,10 @@ package dev.hypha.jobs.internal;
 
 import dev.hypha.Call;
 import dev.hypha.Placement;
+import dev.hypha.security.Identity;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// What the parts that all long jobs share need from one kind of job: the messages that its nodes exchange, and the
@@ -24,8 +27,21 @@ public interface JobKind {
     /// without an end do not take the slots of the others, and a master of an older release never sees a new kind.
     String name();
 
+    /// What messages call a job of this kind, such as `graph job`.
+    String noun();
+
+    /// The full name of one of the kind's functions, such as `serve`.
+    default String function(String last) {
+        return "dev.hypha." + name() + "." + last;
+    }
+
     /// Sends a request to a master.
-    Question<?> ask(MasterRequest request);
+    ///
+    /// @param user the console's user for whom it is made
+    Question<?> ask(MasterRequest request, Optional<Identity> user);
+
+    /// Lets any node decide by [JobRequest#admitAhead].
+    Call<?> admitAhead(String user, boolean startsMaster, List<String> paths);
 
     /// Starts a master on a node.
     Call<?> startMaster(StoreSettings settings);

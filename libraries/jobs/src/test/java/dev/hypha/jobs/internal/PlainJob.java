@@ -3,6 +3,7 @@ package dev.hypha.jobs.internal;
 import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
+import dev.hypha.security.Identity;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -37,6 +38,11 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
     }
 
     @Override
+    public List<JobPath> paths() {
+        return checkpoints.paths();
+    }
+
+    @Override
     public String scope(String job) {
         return "plain/" + job;
     }
@@ -53,12 +59,22 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
         }
 
         @Override
-        public Question<?> ask(MasterRequest request) {
+        public String noun() {
+            return "plain job";
+        }
+
+        @Override
+        public Question<?> ask(MasterRequest request, Optional<Identity> user) {
             throw new UnsupportedOperationException();
         }
 
         @Override
         public Call<?> startMaster(StoreSettings settings) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Call<?> admitAhead(String user, boolean startsMaster, List<String> paths) {
             throw new UnsupportedOperationException();
         }
 
@@ -118,7 +134,8 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
                         attempt,
                         before,
                         submitted,
-                        failure.equals("-") ? Optional.empty() : Optional.of(new Ending(state, failure)));
+                        failure.equals("-") ? Optional.empty() : Optional.of(new Ending(state, failure)),
+                        List.of());
             } catch (IOException e) {
                 throw new JobException(JobException.Kind.RECORD, "damaged");
             }

@@ -14,6 +14,7 @@ import dev.hypha.graph.internal.Failures;
 import dev.hypha.graph.internal.edges.BucketEdges;
 import dev.hypha.jobs.internal.JobCheck;
 import dev.hypha.jobs.internal.JobException;
+import dev.hypha.jobs.internal.JobUser;
 import dev.hypha.spi.internal.ObjectStore;
 import java.io.IOException;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ public final class BucketFunctions {
             return spec;
         }
         try {
+            JobUser.admitCheck(runtime, GraphKind.GRAPH, new GraphPlan(spec).paths());
             Map<String, String> source = JobCheck.DEFAULT.run(
                     runtime, BucketFunctionsCalls.check(spec).on(GraphKind.GRAPH.workers(new GraphPlan(spec))));
             return new JobSpec(
@@ -54,6 +56,7 @@ public final class BucketFunctions {
     /// Returns the section `source`.
     @DistributedFunction(name = "dev.hypha.graph.check-buckets", idempotent = true)
     static Map<String, String> check(JobSpec spec) {
+        JobFunctions.request().admitCheck(new GraphPlan(spec).paths());
         Map<String, String> source = new HashMap<>(spec.source());
         try {
             ObjectStore store = ObjectStore.get();

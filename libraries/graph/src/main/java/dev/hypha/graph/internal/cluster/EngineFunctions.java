@@ -39,7 +39,9 @@ import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobMetrics;
+import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.OwnThread;
 import dev.hypha.jobs.internal.StorePatience;
 import java.io.IOException;
@@ -64,6 +66,7 @@ public final class EngineFunctions {
     /// @param spec the job
     @DistributedFunction(name = "dev.hypha.graph.drive")
     static void drive(DriverId driver, JobSpec spec) throws InterruptedException {
+        JobFunctions.request().requireNode("drive");
         TaskContext task = TaskContext.current();
         Hosted here = Hosted.by(task.runtime(), GraphKind.GRAPH);
         JobMetrics metrics = JobMetrics.of(task.runtime(), spec.name());
@@ -98,6 +101,11 @@ public final class EngineFunctions {
 
     private static JobEnd end(TaskContext task, JobSpec spec, DriverReports reports) throws InterruptedException {
         DriverLink master = reports.link();
+        try {
+            var _ = master.awaitAdmission();
+        } catch (JobException refusal) {
+            return GraphEnding.of(new GraphPlan(spec).ended(JobState.FAILED, refusal.reason()));
+        }
         try (OpenStore store = StorePatience.OF_DRIVERS.get(
                 () -> OpenStore.of(spec, master.id().job()),
                 () -> master.order() == DriverOrder.CANCEL,
@@ -143,6 +151,7 @@ public final class EngineFunctions {
     /// @throws CheckpointException if the store is unavailable
     @DistributedFunction(name = "dev.hypha.graph.work")
     static Report work(JobSpec spec, WorkerStart start) throws InterruptedException {
+        JobFunctions.request().requireNode("work");
         TaskContext task = TaskContext.current();
         String who = "worker " + start.worker() + " of " + start.job();
         try (var _ = leaveOnDrain(task, spec)) {

@@ -9,7 +9,10 @@ import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.JobRecord;
 import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.security.Identity;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
 
 /// Graph jobs, as the parts that all jobs share see them.
 public final class GraphKind implements JobKind {
@@ -35,17 +38,28 @@ public final class GraphKind implements JobKind {
     }
 
     @Override
-    public Question<?> ask(MasterRequest request) {
-        Call<GraphAnswer> call = switch (GraphRequest.of(request)) {
-            case GraphRequest.OfClient it -> JobFunctionsCalls.serve(GraphRequest.PROTOCOL, it);
-            case GraphRequest.OfNode it -> JobFunctionsCalls.coordinate(GraphRequest.PROTOCOL, it);
-        };
+    public String noun() {
+        return "graph job";
+    }
+
+    @Override
+    public Question<?> ask(MasterRequest request, Optional<Identity> user) {
+        Call<GraphAnswer> call =
+                switch (GraphRequest.of(request, user.map(Identity::uri).orElse(null))) {
+                    case GraphRequest.OfClient it -> JobFunctionsCalls.serve(GraphRequest.PROTOCOL, it);
+                    case GraphRequest.OfNode it -> JobFunctionsCalls.coordinate(GraphRequest.PROTOCOL, it);
+                };
         return new Question<>(call, GraphAnswer::read);
     }
 
     @Override
     public Call<Void> startMaster(StoreSettings settings) {
         return JobFunctionsCalls.startMaster(GraphPlan.settings(settings));
+    }
+
+    @Override
+    public Call<?> admitAhead(String user, boolean startsMaster, List<String> paths) {
+        return JobFunctionsCalls.admitAhead(user, startsMaster, paths);
     }
 
     @Override

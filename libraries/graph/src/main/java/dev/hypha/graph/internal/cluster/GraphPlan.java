@@ -1,14 +1,24 @@
 package dev.hypha.graph.internal.cluster;
 
+import dev.hypha.graph.EdgeListSource;
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.JobEnd;
 import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.MasterSettings;
+import dev.hypha.graph.internal.EngineAccess;
 import dev.hypha.jobs.internal.JobEnding;
+import dev.hypha.jobs.internal.JobPath;
 import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.text.internal.FileSet;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /// A submitted graph job.
 ///
@@ -41,6 +51,37 @@ public record GraphPlan(JobSpec spec) implements JobPlan {
         return spec.checkpoint().every() == 0
                 ? StoreSettings.IN_MEMORY
                 : new StoreSettings(spec.checkpoint().store(), spec.checkpoint().options());
+    }
+
+    @Override
+    public List<JobPath> paths() {
+        List<JobPath> paths = new ArrayList<>(checkpoints().paths());
+        sources().forEach(each -> paths.add(input(each)));
+        Stream.ofNullable(spec.sink().get("path")).forEach(each -> paths.add(JobPath.of(each)));
+        if (!spec.state().path().isEmpty()) {
+            paths.add(JobPath.of(spec.state().path()));
+        }
+        return paths;
+    }
+
+    private Stream<String> sources() {
+        Map<String, String> source = spec.source();
+        if (!"graphalytics".equals(source.get("type"))) {
+            return Stream.of("path", "vertices").flatMap(key -> Stream.ofNullable(source.get(key)));
+        }
+        return EngineAccess.access().source(spec) instanceof EdgeListSource pair
+                ? Stream.concat(Stream.of(pair.edges()), pair.vertices().stream())
+                        .map(Path::toString)
+                : Stream.of(".e", ".v").map(suffix -> source.get("path") + suffix);
+    }
+
+    private static JobPath input(String path) {
+        try {
+            FileSet files = FileSet.of(path);
+            return JobPath.input(files.top(), files.pattern().map(Object::toString));
+        } catch (PatternSyntaxException e) {
+            return JobPath.input(path, Optional.empty()); // workers take it literally too
+        }
     }
 
     @Override

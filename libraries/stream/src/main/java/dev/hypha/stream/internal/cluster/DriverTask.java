@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.cluster;
 
 import dev.hypha.Call;
+import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.TaskContext;
 import dev.hypha.jobs.internal.DrainWatch;
@@ -8,18 +9,22 @@ import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobKind;
 import dev.hypha.jobs.internal.JobMetrics;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.StorePatience;
+import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.internal.driver.Driver;
 import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.worker.ExecutionFailure;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
-import java.util.function.Function;
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +40,7 @@ public final class DriverTask {
     private final StreamPlan plan;
     private final Hosted here;
     private final DriverLink master;
+    private final Instant begun = Instant.now();
     private volatile Supplier<StreamProgress> progress =
             () -> StreamProgress.of(StreamProgress.Phase.STARTING, "The driver is opening the checkpoint store.");
 
@@ -42,14 +48,23 @@ public final class DriverTask {
         this.task = task;
         this.plan = plan;
         this.here = Hosted.by(task.runtime(), kind);
-        this.master = new DriverLink(
-                id, plan, task, kind, workers -> new StreamPlan.News(task.node(), workers, progress.get()));
+        this.master = new DriverLink(id, plan, task, kind, this::news);
+    }
+
+    /// A job without new input makes no checkpoints, but confirms its last one.
+    private StreamPlan.News news(List<NodeId> workers) {
+        StreamProgress now = progress.get();
+        return new StreamPlan.News(
+                task.node(),
+                workers,
+                now,
+                now.checkpointAt().filter(begun::isBefore).isPresent());
     }
 
     /// Drives the job until it ends, or another driver has it.
     ///
-    /// @param work makes the call of a worker from its start
-    public void run(Supplier<Job> job, Function<String, Call<?>> work) throws InterruptedException {
+    /// @param work makes the call of a worker from the job's owner and its start
+    public void run(Supplier<Job> job, BiFunction<Owner, String, Call<?>> work) throws InterruptedException {
         if (here.enter(master)) {
             try (master;
                     JobMetrics metrics = JobMetrics.of(task.runtime(), plan.name());
@@ -65,9 +80,11 @@ public final class DriverTask {
         }
     }
 
-    private StreamPlan.Ending drive(Supplier<Job> opener, Function<String, Call<?>> work, DriverMetrics metrics)
+    private StreamPlan.Ending drive(
+            Supplier<Job> opener, BiFunction<Owner, String, Call<?>> work, DriverMetrics metrics)
             throws InterruptedException {
         try {
+            Owner owner = master.awaitAdmission();
             Job job = StorePatience.ENDLESS.get(opener::get, () -> master.order() == DriverOrder.CANCEL, line -> {
                 note(line);
                 progress = () -> StreamProgress.of(
@@ -75,7 +92,7 @@ public final class DriverTask {
             });
             Driver driver = new Driver(
                     job,
-                    new ClusterWorkerGroup(task, master, plan.staffing(), work),
+                    new ClusterWorkerGroup(task, master, plan.staffing(), start -> work.apply(owner, start)),
                     new Driver.Environment(
                             InstantSource.system(),
                             new SecureRandom(),
@@ -90,6 +107,8 @@ public final class DriverTask {
                     driver.phase() == StreamProgress.Phase.DONE ? JobState.DONE : JobState.CANCELLED,
                     "",
                     driver.progress());
+        } catch (JobException refusal) {
+            return plan.ended(JobState.FAILED, refusal.reason());
         } catch (RuntimeException | Error e) {
             ExecutionFailure failure = ExecutionFailure.of("the driver on " + task.node(), e);
             if (failure.why() == ExecutionFailure.Cause.LOST
