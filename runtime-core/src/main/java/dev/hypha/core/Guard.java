@@ -138,6 +138,11 @@ final class Guard {
         return gate.allows(List.of(caller), Action.read("use", function).needs(Need.of(permission, function)));
     }
 
+    private boolean admitsAsReader(Identity caller, BoundFunctions.Entry function) {
+        return function.admitsReaders()
+                && allows(Permission.READ_STATE, caller, function.descriptor().name());
+    }
+
     private Failure denied(Access access, Decision decision) {
         return new Failure.Denied(node, access.caller() + " may not " + access.wish() + ", " + decision.because());
     }
@@ -151,7 +156,7 @@ final class Guard {
         for (Identity each : callers.identities()) {
             Access access = new Access(function.permission(), each, concerned, here);
             Decision decision = authorizer.decide(access);
-            if (!decision.allowed()) {
+            if (!decision.allowed() && !(decision.rule().isEmpty() && admitsAsReader(each, function))) {
                 return new Verdicts.Verdict(denied(access, decision), decision.rule());
             }
         }

@@ -259,7 +259,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         return spawned.id();
     }
 
-    private <R> SpawnedCall<R> newCall(Call<R> call, boolean detached) {
+    <R> SpawnedCall<R> newCall(Call<R> call, boolean detached) {
         parts.dispatcher().checkSpawn();
         long number = parts.dispatcher().open().nextNumber();
         @Nullable Execution parent = Execution.currentOrNull();
@@ -295,9 +295,13 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     }
 
     private <R> JoinScope<R> scope(ScopeWindow window) {
+        return scope(window, this::spawn);
+    }
+
+    <R> JoinScope<R> scope(ScopeWindow window, Scope.Spawner<R> spawner) {
         return new Scope<>(
                 this,
-                this::spawn,
+                spawner,
                 () -> new Speculation<>(parts.dispatcher()),
                 folder -> base.units().remembering(spec.bindings()).open(folder),
                 window,

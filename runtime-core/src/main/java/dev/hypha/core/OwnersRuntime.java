@@ -7,72 +7,72 @@ import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
 import dev.hypha.NodeInfo;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.caller.Handle;
+import dev.hypha.core.internal.caller.ScopeWindow;
+import dev.hypha.core.internal.caller.StartRate;
 import dev.hypha.core.internal.frames.Callers;
-import dev.hypha.core.internal.inspection.Listeners;
-import dev.hypha.core.internal.inspection.SpawnObserver;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.security.Identity;
 import dev.hypha.security.internal.rights.Owner;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A node's runtime whose calls are made on behalf of the owner of some work.
 final class OwnersRuntime implements DistributedRuntime, NodeServices.Owner {
     private final NodeParts parts;
-    private final DistributedRuntime node;
+    private final Node node;
     private final List<Identity> owner;
 
     OwnersRuntime(NodeParts parts, Owner owner) {
         this.parts = parts;
-        this.node = parts.base().runtime();
+        this.node = (Node) parts.base().runtime();
         this.owner = owner.chain();
-    }
-
-    private boolean binds(Call<?> call) {
-        return parts.base().guard().gate().binds(owner, call.function().name());
     }
 
     @Override
     public <R> JoinHandle<R> spawn(Call<R> call) {
-        return binds(call) ? start(call, false) : node.spawn(call);
+        return spawn(call, TimeLimit.NONE, null);
+    }
+
+    private <R> Handle<R> spawn(Call<R> call, TimeLimit limit, @Nullable StartRate rate) {
+        SpawnedCall<R> spawned = newCall(call, false);
+        if (rate != null) {
+            spawned.extras().limitBy(rate);
+        }
+        parts.dispatcher().spawn(spawned, limit);
+        return spawned;
     }
 
     @Override
     public TaskId detach(Call<?> call) {
-        boolean isRefused = call.function().declaredOptions().hasFiles();
-        return binds(call) && !isRefused ? start(call, true).id() : node.detach(call);
+        if (call.function().declaredOptions().hasFiles()) {
+            return node.detach(call); // which refuses it
+        }
+        SpawnedCall<?> spawned = newCall(call, true);
+        parts.dispatcher().spawn(spawned, TimeLimit.NONE);
+        return spawned.id();
     }
 
-    private <R> JoinHandle<R> start(Call<R> call, boolean detached) {
-        Dispatcher dispatcher = parts.dispatcher();
-        dispatcher.checkSpawn();
-        SpawnedCall<R> spawned = new SpawnedCall<>(
-                parts.base().units().routed(call),
-                dispatcher,
-                dispatcher.open().nextNumber(),
-                Execution.currentOrNull(),
-                detached);
-        @Nullable Listeners listeners = parts.base().events().listeners();
-        if (listeners != null) {
-            spawned.observer = new SpawnObserver(listeners.spawned(spawned));
+    private <R> SpawnedCall<R> newCall(Call<R> call, boolean detached) {
+        SpawnedCall<R> spawned = node.newCall(call, detached);
+        if (parts.base().guard().gate().binds(owner, call.function().name())) {
+            List<Identity> all = new ArrayList<>(owner);
+            all.addAll(spawned.callers().identities());
+            spawned.extras().actFor(Callers.of(all, all.getLast()));
         }
-        List<Identity> all = Stream.concat(owner.stream(), spawned.callers().identities().stream())
-                .toList();
-        spawned.extras().actFor(Callers.of(all, all.getLast()));
-        dispatcher.spawn(spawned, TimeLimit.NONE);
         return spawned;
     }
 
     @Override
     public <R> JoinScope<R> scope(int window) {
-        return node.scope(window);
+        return node.scope(ScopeWindow.fixed(window), this::spawn);
     }
 
     @Override
     public <R> JoinScope<R> scope() {
-        return node.scope();
+        return node.scope(ScopeWindow.adaptive(), this::spawn);
     }
 
     @Override

@@ -103,7 +103,11 @@ final class JobRequests {
     }
 
     private JobView view(String kind, String id) throws InterruptedException {
-        return new MasterClient(node, kind(kind))
+        return view(node, kind, id);
+    }
+
+    JobView view(ClusterRuntime asker, String kind, String id) throws InterruptedException {
+        return new MasterClient(asker, kind(kind))
                 .jobs(new MasterRequest.Jobs(id), Duration.ofMinutes(1))
                 .getFirst();
     }

@@ -41,11 +41,11 @@ class JobRightsTest {
 
     /// Rows run in this order, for graph jobs and for streams. A list counts as allowed if it has the job.
     private static final String REQUESTS = """
-            Who             no yes yes no  yes
-            Workers         no yes yes no  yes
-            Jobs            no no  yes no  yes
-            Jobs one        no no  yes no  yes
-            Logs            no no  yes no  yes
+            Who             no yes yes yes yes
+            Workers         no yes yes yes yes
+            Jobs            no no  yes yes yes
+            Jobs one        no no  yes yes yes
+            Logs            no no  yes yes yes
             Submit new      no yes yes no  yes
             Submit again    no no  yes no  yes
             Change RESUME   no no  yes no  yes
@@ -63,7 +63,7 @@ class JobRightsTest {
             dev.hypha.stream.check             no no  yes no  yes
             dev.hypha.stream.admit             no no  no  no  yes
             dev.hypha.stream.savepoint         no no  yes no  yes
-            dev.hypha.stream.savepoints list   no no  yes no  yes
+            dev.hypha.stream.savepoints list   no no  yes yes yes
             dev.hypha.stream.savepoints delete no no  yes no  yes
             """;
 
@@ -178,6 +178,15 @@ class JobRightsTest {
         var _ = requests.submit("graph", "called");
         JobView stream = requests.submit("stream", "called");
         check(FUNCTIONS, (row, caller) -> requests.toFunction(stream, row, caller));
+    }
+
+    @Test
+    void aReaderListsJobsWithoutTheirOptions() throws Exception {
+        String id = requests.submit("stream", "listed").id();
+        assertHas(cluster.job("reader", "ls").out(), id, TeamCluster.identity("orders"));
+
+        var seen = requests.view(cluster.client("reader"), "stream", id).plan();
+        assertEquals(List.of(), seen.orElseThrow().paths());
     }
 
     @Test

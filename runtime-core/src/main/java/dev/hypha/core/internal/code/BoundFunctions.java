@@ -176,6 +176,7 @@ public final class BoundFunctions {
         private final Permission permission;
         private final boolean needsSlot;
         private final boolean operation;
+        private final boolean admitsReaders;
         private final FunctionProfile profile;
         private final @Nullable Object receiver;
         private final long slowNanos;
@@ -194,6 +195,7 @@ public final class BoundFunctions {
             this.number = number;
             this.permission = Permission.valueOf(declared.permission().name());
             this.needsSlot = declared.needsSlot();
+            this.admitsReaders = declared.admitsReaders();
             this.operation = RuntimeLibrary.isOperation(declared);
             this.profile = new FunctionProfile(
                     descriptor.name(),
@@ -223,6 +225,11 @@ public final class BoundFunctions {
         /// The permission that a caller needs for this function.
         public Permission permission() {
             return permission;
+        }
+
+        /// See [DeclaredFunction#admitsReaders].
+        public boolean admitsReaders() {
+            return admitsReaders;
         }
 
         /// Whether it is one of the runtime's own functions, with which operators inspect or control a node.

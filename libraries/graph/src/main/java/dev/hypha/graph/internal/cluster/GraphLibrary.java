@@ -21,12 +21,13 @@ public final class GraphLibrary implements Library {
         return "graph";
     }
 
-    /// These last as long as their node, which runs each once at most.
+    /// The first two last as long as their node, which runs each once at most.
     @Override
     public List<DeclaredFunction> functions() {
         return List.of(
                 DeclaredFunction.named("dev.hypha.graph.lead").withoutSlot(),
-                DeclaredFunction.named("dev.hypha.graph.attend").withoutSlot());
+                DeclaredFunction.named("dev.hypha.graph.attend").withoutSlot(),
+                DeclaredFunction.named("dev.hypha.graph.serve").alsoForReaders());
     }
 
     @Override

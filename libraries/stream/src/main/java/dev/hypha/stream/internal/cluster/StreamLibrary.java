@@ -21,12 +21,14 @@ public final class StreamLibrary implements Library {
         return "stream";
     }
 
-    /// These last as long as their node, which runs each once at most.
+    /// The first two last as long as their node, which runs each once at most.
     @Override
     public List<DeclaredFunction> functions() {
         return List.of(
                 DeclaredFunction.named("dev.hypha.stream.lead").withoutSlot(),
-                DeclaredFunction.named("dev.hypha.stream.attend").withoutSlot());
+                DeclaredFunction.named("dev.hypha.stream.attend").withoutSlot(),
+                DeclaredFunction.named("dev.hypha.stream.serve").alsoForReaders(),
+                DeclaredFunction.named("dev.hypha.stream.savepoints").alsoForReaders());
     }
 
     @Override
