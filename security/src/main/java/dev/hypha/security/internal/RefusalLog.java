@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// Logs a limited number of refusals a minute, and then the number of those that it left out. Each caller has a limit of
-/// its own, so that one cannot hide the others. Thread safe.
+/// Logs a limited number of refusals a minute, and then the number of those that it left out. Each caller has a
+/// limit of its own, so that one cannot hide the others. Thread safe.
 public final class RefusalLog {
     /// The logger of all refusals and changes.
     public static final String LOGGER = "dev.hypha.audit";

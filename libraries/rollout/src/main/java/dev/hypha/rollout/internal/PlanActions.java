@@ -56,11 +56,6 @@ public final class PlanActions {
                 .needs(Need.toCall(CHECK));
     }
 
-    /// A step that calls a function.
-    static Action call(String function, Need need, Owner owner) {
-        return Action.read("let a plan call", function).of(owner).needs(need);
-    }
-
     /// A step or a health check that reads or writes a file or an address.
     static Action use(String path, Owner owner) {
         return Action.read("let a plan use", path).of(owner).needs(Need.toUsePath(WRITE, path));

@@ -5,7 +5,6 @@ import dev.hypha.JoinHandle;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Identity;
 import dev.hypha.security.internal.rights.Action;
-import dev.hypha.security.internal.rights.Need;
 import dev.hypha.security.internal.rights.Owner;
 import java.util.List;
 import java.util.Map;
@@ -57,18 +56,8 @@ public final class StepRights {
     <R> JoinHandle<R> spawn(Call<R> call) {
         String function = call.function().name();
         List<Identity> bound = owner.chain().stream()
-                .filter(each -> !isExcused(each, function))
+                .filter(each -> node.gate().binds(List.of(each), function))
                 .toList();
         return node.spawnAs(new Owner(bound), call);
-    }
-
-    /// A policy without a version need not allow a function to an identity, which is then left out with a warning.
-    private boolean isExcused(Identity identity, String function) {
-        Action strict = PlanActions.call(function, Need.toCall(function), owner);
-        Action lenient = PlanActions.call(function, Need.toCall(function).formerly(Need.NOTHING), owner);
-        List<Identity> caller = List.of(identity);
-        return !node.gate().allows(caller, strict)
-                && node.gate().allows(caller, lenient)
-                && node.gate().admit(caller, lenient).isEmpty();
     }
 }

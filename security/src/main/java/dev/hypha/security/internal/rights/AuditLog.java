@@ -1,7 +1,7 @@
 package dev.hypha.security.internal.rights;
 
-import dev.hypha.security.internal.RefusalLog;
 import dev.hypha.security.Identity;
+import dev.hypha.security.internal.RefusalLog;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.OnceLog;
 import java.util.List;

@@ -5,8 +5,10 @@ import dev.hypha.security.AccessDetails;
 import dev.hypha.security.Authorizer;
 import dev.hypha.security.Authorizer.Decision;
 import dev.hypha.security.Identity;
+import dev.hypha.security.Permission;
 import dev.hypha.security.policy.Policy;
 import dev.hypha.security.policy.PolicyAuthorizer;
+import dev.hypha.security.policy.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -98,7 +100,8 @@ public final class Gate {
     }
 
     /// Whether a call that earlier releases made with the node's rights alone needs those of some callers too. It does
-    /// under a policy with a version, or if a rule denies it.
+    /// under a policy with a version, or if a rule denies it. It also does if they may make this call, and a rule
+    /// denies them another that it might make in turn.
     public boolean binds(List<Identity> callers, String function) {
         if (!(authorizer instanceof PolicyAuthorizer it)) {
             return false;
@@ -106,7 +109,21 @@ public final class Gate {
             return true;
         }
         Need need = Need.toCall(function).formerly(Need.NOTHING);
-        return callers.stream().anyMatch(each -> denial(each, Owner.UNKNOWN, need, true) != null);
+        return callers.stream().anyMatch(each -> denial(each, Owner.UNKNOWN, need, true) != null)
+                || (callers.stream().anyMatch(each -> isDeniedMoreThanThisNode(it.policy(), each))
+                        && callers.stream()
+                                .allMatch(each -> denial(each, Owner.UNKNOWN, Need.toCall(function), false) == null));
+    }
+
+    private boolean isDeniedMoreThanThisNode(Policy policy, Identity caller) {
+        return policy.rules().stream()
+                .filter(rule ->
+                        rule.effect() == Rule.Effect.DENY && rule.permissions().contains(Permission.CALL))
+                .anyMatch(rule -> names(rule, caller) && !names(rule, self.get()));
+    }
+
+    private static boolean names(Rule rule, Identity identity) {
+        return rule.principals().stream().anyMatch(each -> each.matches(identity.uri()));
     }
 
     /// @param warns whether a right that only a policy with a version would require is logged

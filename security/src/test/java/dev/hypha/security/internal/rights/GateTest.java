@@ -148,6 +148,20 @@ class GateTest {
     }
 
     @Test
+    void withoutAVersionOnlyADenialBindsWorkToItsOwner() {
+        Gate plain = gate(teams(1).deny("all", rule -> rule.principals("*").functions("shop.pay")));
+        Gate denying =
+                gate(teams(1).deny("one", rule -> rule.principals(ORDERS.uri()).functions("shop.pay")));
+
+        assertTrue(gate(teams(2)).binds(List.of(ORDERS), SERVE));
+        assertTrue(plain.binds(List.of(ORDERS), "shop.pay"));
+        assertFalse(plain.binds(List.of(ORDERS), SERVE), "what it calls in turn needed no rule");
+        assertTrue(denying.binds(List.of(ORDERS), SERVE), "it may call shop.pay in turn");
+        assertFalse(denying.binds(List.of(ORDERS), "shop.other"), "the lack of a rule is only a warning");
+        assertFalse(denying.binds(List.of(PAYROLL), SERVE));
+    }
+
+    @Test
     void aProgramsOwnAuthorizerRefusesNothingNew() {
         Gate gate = gate(access -> access.permission() == Permission.CALL
                 ? Authorizer.Decision.allow("calls")
