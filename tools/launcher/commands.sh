@@ -528,6 +528,8 @@ Commands:
                 repeat.
   cancel      Cancels calls and their steps. One that runs may still succeed.
   delete      Deletes calls that have ended. Their ids can then run again.
+  take-over   Makes you the owner of calls. Their steps and compensations then
+                run with your rights.
   signal      Gives a value to a call that awaits it, now or later.
   ask         Sends a message to a workflow, and prints the JSON of its reply.
   reschedule  Gives a call that has not started another time.
@@ -616,6 +618,8 @@ Commands:
   cancel     Ends a graph job at its next barrier, without results. A stream
                first stores its state and publishes its results, and this waits
                for that.
+  take-over  Makes you the owner of a job, which then runs with your rights. A
+               stream continues from its last checkpoint.
   savepoint  Copies the newest checkpoint of a stream under a name, and keeps
                the copy until it is deleted. Pause the stream first if the copy
                must contain all that it has read.
@@ -631,23 +635,25 @@ Usage: hypha plan [-h] [COMMAND]
 Rolls changes out to tenants in stages, and takes them back.
   -h, --help   Show this help and exit.
 Commands:
-  submit    Checks a plan, starts it, and shows its progress. It continues if
-              this command is interrupted.
-  ls, list  Lists the plans, the latest first.
-  status    Shows each tenant's stage, and what it does or waits for.
-  events    Prints the events of a plan's tasks, one on each line.
-  pause     Pauses the tasks after their current stage.
-  resume    Continues the paused tasks.
-  cancel    Ends the tasks after their current stage, and keeps their changes.
-              Needs no living driver.
-  retry     Runs the failed tasks again, from the stage that failed.
-  rollback  Restores the previous configuration, beginning with the last wave
-              and stage.
-  skip      Lets the plan go on without some tenants. Their tasks end, and keep
-              their changes.
-  approve   Starts the wave that waits for an approval.
-  forget    Deletes a plan that has stopped, with its snapshots. It can no
-              longer be rolled back.
+  submit     Checks a plan, starts it, and shows its progress. It continues if
+               this command is interrupted.
+  ls, list   Lists the plans, the latest first.
+  status     Shows each tenant's stage, and what it does or waits for.
+  events     Prints the events of a plan's tasks, one on each line.
+  pause      Pauses the tasks after their current stage.
+  resume     Continues the paused tasks.
+  cancel     Ends the tasks after their current stage, and keeps their changes.
+               Needs no living driver.
+  retry      Runs the failed tasks again, from the stage that failed.
+  rollback   Restores the previous configuration, beginning with the last wave
+               and stage.
+  skip       Lets the plan go on without some tenants. Their tasks end, and
+               keep their changes.
+  approve    Starts the wave that waits for an approval.
+  take-over  Makes you the owner of a plan, whose steps then run with your
+               rights.
+  forget     Deletes a plan that has stopped, with its snapshots. It can no
+               longer be rolled back.
 
 docs/rollouts.md is the guide.
 END_OF_TEXT

@@ -343,6 +343,7 @@ class RestTest {
         assertTrue(curl.get(job + "/logs").at("/lines/0").asText().endsWith("submitted"));
         assertTrue(curl.get("/overview").toString().contains("The job ranks is paused"));
         assertEquals("running", curl.post(job + "/resume").get("state").asText());
+        assertTrue(curl.post(job + "/take-over").hasNonNull("owner"));
         curl.post(job + "/cancel");
         curl.await("/jobs?state=cancelled&name=RANK", it -> it.get("total").asInt() == 1);
         curl.expect(409, "POST", job + "/pause");
@@ -389,6 +390,7 @@ class RestTest {
         assertTrue(curl.get(job + "/logs").at("/lines/0").asText().endsWith("submitted"));
         curl.post(job + "/resume", "-d", "{\"workers\": 2, \"resetEventTime\": true}");
         curl.await(job, it -> it.get("workers").size() == 2);
+        assertTrue(curl.post(job + "/take-over").hasNonNull("owner"));
         curl.post(job + "/cancel");
         curl.await("/streams?state=cancelled&name=SHOP", it -> it.get("total").asInt() == 1);
         curl.expect(409, "POST", job + "/pause");
