@@ -4,7 +4,7 @@ rules:
   - name: nodes
     effect: allow
     principals: ["spiffe://hypha/node/*"]
-    permissions: [call, read-state]
+    permissions: [call, read-state, cancel]
     functions: ["*"]
   # Add a rule for each of your applications.
   - name: operators

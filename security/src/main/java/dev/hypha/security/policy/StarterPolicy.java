@@ -8,9 +8,15 @@ public final class StarterPolicy {
     /// The policy as an object.
     ///
     /// @param cluster the cluster's name, as in the certificates
-    /// @return the rules of [#text], without a version: programs that call this keep the rights that they had
+    /// @return the rules of [#text], without a version, and without `cancel` for nodes, which only that version
+    needs
     public static Policy of(String cluster) {
-        return PolicyReader.read("starter", text(cluster).replace("\nversion: 2\n", "\n"), _ -> {});
+        Policy read = PolicyReader.read("starter", text(cluster).replace("\nversion: 2\n", "\n"), _ -> {});
+        return new Policy(
+                read.rules().stream()
+                        .filter(rule -> !rule.name().equals("nodes-cancel"))
+                        .toList(),
+                read.nodeLabels());
     }
 
     /// The policy as a file with comments.
@@ -25,7 +31,7 @@ public final class StarterPolicy {
                 # What it allows:
                 #   - every node and every client of the cluster may call every function on every node, and send every
                 #     signal; it may pause, replace and cancel the work that it has submitted itself;
-                #   - every node may read what other nodes know of the cluster;
+                #   - every node may read what other nodes know of the cluster, and control everyone's work;
                 #   - the client 'operator' may read that too, drain nodes, cancel everyone's work, and administer;
                 #   - only the jobs of nodes and of 'operator' may use files.
                 # Everything else is denied. Rules that deny override rules that allow, in any order.
@@ -65,6 +71,13 @@ public final class StarterPolicy {
                     effect: allow
                     principals: ["spiffe://%1$s/node/*", "spiffe://%1$s/client/operator"]
                     paths: ["*"]
+
+                  # The programs of all workers control the same jobs, and nodes pass on their callers' orders.
+                  - name: nodes-cancel
+                    effect: allow
+                    principals: ["spiffe://%1$s/node/*"]
+                    permissions: [cancel]
+                    functions: ["*"]
 
                   - name: nodes-read-state
                     effect: allow

@@ -77,7 +77,7 @@ record Admission(Gate gate) {
         action = action.needs(Need.toCall(PREFIX + "write." + space));
         if (space.equals(PlanRegisters.SPACE)) {
             action = action.needs(
-                    PlanRegisters.evadesOwners(command) ? ADMINISTER_PLANS : ADMINISTER_PLANS.formerly(Need.NOTHING));
+                    PlanRegisters.evadesOwners(command) ? ADMINISTER_PLANS : Need.toActAsNode(PREFIX + "write." + space));
         }
         return gate.admit(List.of(from.identity()), action);
     }

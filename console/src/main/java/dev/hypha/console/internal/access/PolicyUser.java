@@ -49,6 +49,11 @@ public final class PolicyUser implements User {
         return identity;
     }
 
+    /// Whether the policy refuses what one without a version allows.
+    public boolean hasVersion() {
+        return policy.version() >= Policy.VERSION;
+    }
+
     @Override
     public boolean mayRead(NodeId node) {
         return policy.decide(access(Permission.READ_STATE, Access.SOME_FUNCTION, node))

@@ -1,5 +1,6 @@
 package dev.hypha.console.internal.cluster;
 
+import dev.hypha.console.internal.access.PolicyUser;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.ApiRequest;
@@ -20,6 +21,7 @@ import java.util.Optional;
 /// The routes for registers and spaces, and for releasing a lock. A user needs the permissions that a client would.
 final class RegisterRoutes {
     private static final String SYSTEM_SPACE = "hypha";
+    private static final String PLANS_SPACE = "rollout";
     private static final QueryParameter<String> KEY = QueryParameter.text("key", "Only the register with this key.");
     private static final QueryParameter<String> PREFIX = QueryParameter.text("prefix", "The beginning of the keys.");
 
@@ -85,6 +87,10 @@ final class RegisterRoutes {
     }
 
     private Registers<RawValue> writable(ApiRequest request) {
+        // These registers say whose plans are whose, and the console would write them with its own rights.
+        if (request.path("space").equals(PLANS_SPACE) && request.user() instanceof PolicyUser user && user.hasVersion()) {
+            user.require(Permission.ADMINISTER, "dev.hypha.coordination.write." + PLANS_SPACE);
+        }
         return registers(request, "write", Permission.ADMINISTER);
     }
 

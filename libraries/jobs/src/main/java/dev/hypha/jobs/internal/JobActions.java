@@ -129,6 +129,6 @@ final class JobActions {
     /// itself, which would get around all other rights.
     Action actAsNode(String function) {
         return Action.read("call", kind.function(function) + ", which is for nodes")
-                .needs(Need.of(Permission.ADMINISTER, kind.function(function)).formerly(Need.NOTHING));
+                .needs(Need.toActAsNode(kind.function(function)));
     }
 }

@@ -88,7 +88,7 @@ public final class Gate {
                 Stream.concat(Stream.of(user), console.stream()).distinct().toList();
         for (Need need : action.needs()) {
             @Nullable Denial denial = denial(user, action.owner(), need, false);
-            if (denial != null && isExcused(denial) && !console.contains(user)) {
+            if (denial != null && isExcused(denial, need) && !console.contains(user)) {
                 log.warn(denial);
                 if (action.kind() != Action.Kind.READ) {
                     log.passedOn(all, action);
@@ -145,7 +145,7 @@ public final class Gate {
                 denial = new Denial(access, details, decision);
             }
         }
-        if (denial == null || need.former().isEmpty() || !isExcused(denial)) {
+        if (denial == null || need.former().isEmpty() || !isExcused(denial, need)) {
             return denial;
         }
         @Nullable Denial before = denial(caller, owner, need.former().orElseThrow(), warns);
@@ -160,9 +160,9 @@ public final class Gate {
     }
 
     /// A program's own authorizer has no version, and may name a rule for all that it does not know.
-    private boolean isExcused(Denial denial) {
+    private boolean isExcused(Denial denial, Need need) {
         return !(authorizer instanceof PolicyAuthorizer it)
-                || (it.policy().version() < Policy.VERSION && !denial.isByRule());
+                || (it.policy().version() < Policy.VERSION && (need.standsIn() || !denial.isByRule()));
     }
 
     private boolean isAuditMode() {

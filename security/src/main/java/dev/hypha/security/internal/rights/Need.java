@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 /// @param choices any one of them is enough; [#NOTHING] has none
 /// @param former what was enough before policies had a version. A policy without one accepts it with a warning,
 ///     unless a rule denies one of the choices
-public record Need(List<Choice> choices, Optional<Need> former) {
+/// @param standsIn whether the permission only stands in for a right that no rule can name. A policy without a version
+///     that denies it has meant something else, so the former right is enough even then
+public record Need(List<Choice> choices, Optional<Need> former, boolean standsIn) {
     /// What everyone has.
     public static final Need NOTHING = new Need(List.of(), Optional.empty());
 
@@ -19,6 +21,16 @@ public record Need(List<Choice> choices, Optional<Need> former) {
     ///
     /// @param onlyForOwner whether it counts only for the caller's own work
     public record Choice(Permission permission, String function, AccessDetails details, boolean onlyForOwner) {}
+
+    /// A right whose denial by a rule always counts.
+    public Need(List<Choice> choices, Optional<Need> former) {
+        this(choices, former, false);
+    }
+
+    /// The right to do what is meant for nodes, for which `administer` stands in. It once took no right.
+    public static Need toActAsNode(String function) {
+        return new Need(of(Permission.ADMINISTER, function).choices, Optional.of(NOTHING), true);
+    }
 
     /// A permission for a function, or for [dev.hypha.security.Access#SOME_FUNCTION].
     public static Need of(Permission permission, String function) {

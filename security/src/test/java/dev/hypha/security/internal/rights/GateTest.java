@@ -162,6 +162,17 @@ class GateTest {
     }
 
     @Test
+    void withoutAVersionADenialOfAdministerDoesNotConcernWhatItStandsInFor() {
+        Action action = Action.change("write", "the registers").needs(Need.toActAsNode(SERVE));
+        for (int version = 1; version <= 2; version++) {
+            Gate gate = gate(teams(version)
+                    .deny("no", rule -> rule.principals(ORDERS.uri()).permissions(Permission.ADMINISTER)));
+
+            assertEquals(version == 1, gate.allows(List.of(ORDERS), action));
+        }
+    }
+
+    @Test
     void aProgramsOwnAuthorizerRefusesNothingNew() {
         Gate gate = gate(access -> access.permission() == Permission.CALL
                 ? Authorizer.Decision.allow("calls")
