@@ -83,8 +83,9 @@ public final class Start {
     /// The same start, but an attempt is stopped if it makes no progress for some time. It fails with the code
     /// `HYP-DUR-037`, and an idempotent call is retried by its policy.
     ///
-    /// Progress is a `report` or a `checkpoint` of its `TaskContext`, or a step or wait of its own. The time in
-    /// which it waits in [Durable] does not count. The worker's clock measures this timeout.
+    /// Progress is a `report` or a `checkpoint` of its `TaskContext`, or a step or wait of its own; a request
+    /// such as `find` is none. The time in which it waits in [Durable] or for a store that is down does not count.
+    /// The worker's clock measures this timeout.
     ///
     /// @param timeout a positive duration
     /// @return the new start

@@ -106,6 +106,38 @@ class ProgressTimeoutTest extends WithWorkers {
         assertEquals("done", join("id"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void pollingTheStoreIsNoProgress(boolean finds) throws Exception {
+        start();
+        scripts.define("id", () -> {
+            TaskContext task = TaskContext.current();
+            Durable own = Durable.current();
+            Await.until(() -> {
+                var _ = finds ? own.find("never", String.class) : own.idempotencyKey();
+                return task.cancellation().isRequested();
+            });
+            return "";
+        });
+        durable.submit("id", repeatable("id"), WATCHED);
+        assertEquals("HYP-DUR-037", failureOf("id").code());
+    }
+
+    @Test
+    void stepsThatAreNotJoinedAreProgress() throws Exception {
+        start();
+        scripts.define("id", () -> {
+            Durable own = Durable.current();
+            long begun = System.nanoTime();
+            for (int i = 0; System.nanoTime() - begun < 3 * TIMEOUT.toNanos(); i++) {
+                own.step("step " + i, once("step"), Start.after(ofDays(1))).cancel();
+            }
+            return "done";
+        });
+        durable.submit("id", repeatable("id").retrying(OFTEN), WATCHED);
+        assertEquals("done", join("id"));
+    }
+
     @Test
     void aWaitDoesNotCountButTheTimeAfterItDoes() throws Exception {
         start();

@@ -142,6 +142,7 @@ public final class Parent {
     void begin(String kind, String name) throws InterruptedException {
         requireRepeatable("the " + kind + " '" + name + "'");
         run.throwIfStopped();
+        run.progressed();
         badSignal = Optional.empty();
         if (!used.add(kind + " " + Names.text("the name of a " + kind, name))) {
             throw new DurableException(
@@ -176,6 +177,7 @@ public final class Parent {
     /// Enters a wait, before its conditions are checked. If the call was cancelled or timed out while it was parked
     /// here, that counts, whatever has come since.
     public void enterWait(String reason) throws InterruptedException {
+        run.progressed();
         if (run.replay().endsIn(reason)) {
             run.replay().end();
             long kept = keptDeadline();
@@ -231,7 +233,6 @@ public final class Parent {
     public <T> T insisting(Function<DurableStore, Optional<T>> request) throws InterruptedException {
         for (long pause = PAUSE_MILLIS_FIRST; ; pause = Math.min(2 * pause, LOCKED_PAUSE_MILLIS_MAX)) {
             run.throwIfStopped();
-            run.progressed(); // also in each turn of an outage, which is not the function's fault
             long seen = run.notices();
             try {
                 DurableStore store = runs.context().open();
@@ -263,9 +264,12 @@ public final class Parent {
         var _ = insisting(store -> Optional.of(store).filter(accepted));
     }
 
+    /// An outage is not the function's fault, so it counts as progress.
     private void pauseForOutage() throws InterruptedException {
         try {
+            run.progressed();
             Thread.sleep(OUTAGE_PAUSE_MILLIS);
+            run.progressed();
         } catch (InterruptedException e) {
             run.throwIfStopped();
             throw e;
