@@ -348,7 +348,8 @@ public interface DurableOperator {
     }
 
     /// Stops the occurrences and the backfills of a schedule, also after restarts and when it is defined again. A run
-    /// that is under way continues, and other calls of its function are not affected.
+    /// that it has already submitted goes on, even if no worker has begun it; [#cancel] ends that one. Other calls
+    /// of its function are not affected.
     ///
     /// @param name the schedule
     /// @return false if it was already paused

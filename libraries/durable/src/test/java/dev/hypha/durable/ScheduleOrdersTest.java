@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.durable.DurableOperator.Backfill;
+import dev.hypha.testkit.internal.Await;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -115,6 +116,27 @@ class ScheduleOrdersTest extends WithSchedule {
         permits.release(9);
         awaitSuccess(id(-1));
         assertEquals(days(-3, 1, -2, 2, -1), runs);
+    }
+
+    @Test
+    void theOldestRunOfAllBackfillsIsFirst() throws Exception {
+        operator().pauseSchedule("nightly");
+        operator().backfillSchedule("nightly", day(-1), day(0));
+        operator().backfillSchedule("nightly", day(-3), day(0));
+        operator().resumeSchedule("nightly");
+        awaitStarts("report", 4);
+        awaitSuccess(id(0));
+        assertEquals(days(-3, -2, -1, 0), runs);
+    }
+
+    @Test
+    void aPauseLeavesARunThatIsSubmitted() throws Exception {
+        operator().pause("*");
+        advance(ofDays(1));
+        Await.until(() -> storedIds(CallState.QUEUED).equals(ids(1)));
+        operator().pauseSchedule("nightly");
+        operator().resume("*");
+        awaitSuccess(id(1));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.hypha.durable.internal.data.NewCall;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ public final class Backfills {
 
     private final Database database;
     private final String storeId;
+
+    private record Waiting(long seq, String id, long occurrence) {}
 
     Backfills(Database database, String storeId) {
         this.database = database;
@@ -136,16 +139,20 @@ public final class Backfills {
         return waiting.length;
     }
 
-    /// The numbers of the waiting runs in their order, by the names of their schedules.
+    /// The numbers of the waiting runs, the oldest occurrence first, by the names of their schedules.
     private static Map<String, List<Long>> lines(Sql sql) throws SQLException {
         Map<String, List<Long>> lines = new LinkedHashMap<>();
-        for (var run : sql.query(
-                "SELECT seq, (SELECT id FROM $calls WHERE seq = q.seq) AS id FROM $queue q WHERE " + WAITS
+        List<Waiting> runs = sql.query(
+                "SELECT seq, (SELECT id FROM $calls WHERE seq = q.seq) AS id,"
+                        + " (SELECT due FROM $calls WHERE seq = q.seq) AS occurrence FROM $queue q WHERE " + WAITS
                         + " ORDER BY lane, seq",
-                row -> Map.entry(row.getLong("seq"), Sql.text(row, "id")))) {
-            Names.scheduleOf(run.getValue())
+                row -> new Waiting(row.getLong("seq"), Sql.text(row, "id"), row.getLong("occurrence")));
+        for (Waiting run : runs.stream()
+                .sorted(Comparator.comparingLong(Waiting::occurrence))
+                .toList()) {
+            Names.scheduleOf(run.id())
                     .ifPresent(name ->
-                            lines.computeIfAbsent(name, _ -> new ArrayList<>()).add(run.getKey()));
+                            lines.computeIfAbsent(name, _ -> new ArrayList<>()).add(run.seq()));
         }
         return lines;
     }
