@@ -30,7 +30,7 @@ public interface WorkflowCheck extends AutoCloseable {
         BLOCKED,
         /// The code throws at a place that the workflow had passed.
         THROWS,
-        /// The code lacks its function, so it would wait for a worker that has it.
+        /// The code lacks its function or that of a compensation, so it would wait for a worker that has it.
         MISSING;
 
         /// Whether the call would not go on.

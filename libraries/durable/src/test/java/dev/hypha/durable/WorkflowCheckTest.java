@@ -3,12 +3,14 @@ package dev.hypha.durable;
 import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static java.time.Duration.ZERO;
 import static java.time.Duration.ofDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.hypha.Failure;
 import dev.hypha.Placement;
+import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
 import dev.hypha.durable.Scripts.Position;
 import dev.hypha.durable.WorkflowCheck.Result;
@@ -19,6 +21,7 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.SynchronousQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -274,6 +277,77 @@ class WorkflowCheckTest extends WithWorkers {
         assertHas(same.warnings().toString(), "charge is broken");
         assertVerdict(Verdict.THROWS, "NumberFormatException", check(() -> "" + Integer.parseInt(step("open"))));
         assertVerdict(Verdict.THROWS, "NumberFormatException", check(() -> "" + Integer.parseInt("at once")));
+    }
+
+    @Test
+    void aWorkflowThatHasSucceededMustNotThrowAfterItsLastStep() throws Exception {
+        start();
+        submitParent("id", () -> step("open")).join();
+        assertVerdict(Verdict.FITS, "it ends", check(() -> step("open")));
+        assertVerdict(Verdict.THROWS, "NumberFormatException", check(() -> "" + Integer.parseInt(step("open"))));
+    }
+
+    @Test
+    void aLaterAttemptNeedNotRepeatTheStepsOfEarlierOnes() throws Exception {
+        start();
+        failAlways("pay 1");
+        failAlways("pay 2");
+        Callable<String> pay = () -> step("pay " + TaskContext.current().attempt());
+        Callable<String> code = () -> {
+            pay.call();
+            Durable.current().sleep("end", ofDays(1));
+            return "";
+        };
+        scripts.define("id", code);
+        durable.submit("id", repeatable("id").retrying(new RetryPolicy(3, ZERO, ZERO)));
+        awaitRest("id", "'end'");
+        assertVerdict(Verdict.FITS, "'end'", check(code));
+        assertVerdict(Verdict.UNDECIDED, "audit", check(() -> step("audit") + code.call()));
+    }
+
+    /// Checks the workflow as if older code had stored its compensations, as calls of another function.
+    private Result checkWithFunction(String id, Callable<String> code) throws Exception {
+        String changed = durable.operator().export("id").replaceAll("(\\\\\"functionId\\\\\":)[^,}]+", "$1" + id);
+        return check(changed, Map.of("id", code)).getFirst();
+    }
+
+    private static String saga() throws InterruptedException {
+        Durable.current().compensate("refund", once("refund"));
+        return step("charge");
+    }
+
+    @Test
+    void aStoredCompensationNeedsItsFunctionUnlessTheCodeReplacesIt() throws Exception {
+        start();
+        submitParent("id", () -> saga() + signal("go"));
+        awaitRest("id", "'go'");
+        Callable<String> without = () -> step("charge") + signal("go");
+        assertVerdict(Verdict.FITS, "'go'", check(without));
+        assertVerdict(Verdict.MISSING, "compensation 'refund'", checkWithFunction("7", without));
+        String ofStock = "" + ScriptsCalls.stock(null).function().id();
+        assertVerdict(Verdict.MISSING, "cannot read the stored arguments", checkWithFunction(ofStock, without));
+        assertVerdict(Verdict.FITS, "'go'", checkWithFunction("7", () -> saga() + signal("go")));
+
+        durable.signal("id", "go", "");
+        join("id");
+        assertVerdict(Verdict.FITS, "it ends", checkWithFunction("7", without));
+    }
+
+    @Test
+    void aCarriedCompensationNeedsItsFunctionUntilItLapses() throws Exception {
+        start();
+        CountDownLatch gate = new CountDownLatch(1);
+        scripts.define("next", () -> {
+            gate.await();
+            return signal("go");
+        });
+        submitParent("id", () -> saga() + Durable.current().<String>continueAsNew(repeatable("next")));
+        awaitStarts("next", 1);
+        newCode.define("next", () -> signal("go"));
+        assertVerdict(Verdict.MISSING, "compensation 'refund'", checkWithFunction("7", () -> ""));
+        gate.countDown();
+        awaitRest("id", "'go'");
+        assertVerdict(Verdict.FITS, "'go'", checkWithFunction("7", () -> ""));
     }
 
     record Approval(boolean approved) {}

@@ -10,6 +10,7 @@ import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Export;
 import dev.hypha.durable.internal.data.ExportFiles;
+import dev.hypha.durable.internal.store.Compensations;
 import dev.hypha.durable.internal.store.History;
 import dev.hypha.durable.internal.store.ScratchStore;
 import dev.hypha.durable.internal.worker.DryRun;
@@ -24,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -89,7 +91,7 @@ public final class NodeWorkflowCheck implements WorkflowCheck {
         List<Result> results = new ArrayList<>();
         for (Export.Call call : export.askedAndUnfinishedBelow()) {
             boolean isWorkflow = isWorkflow(call);
-            Finding finding = check(call, isWorkflow);
+            Finding finding = checkWithCompensations(call, isWorkflow);
             if (results.isEmpty() || isWorkflow || finding.verdict() != Verdict.FITS) {
                 results.add(new Result(
                         call.id(),
@@ -113,25 +115,58 @@ public final class NodeWorkflowCheck implements WorkflowCheck {
                         || each.equals(History.Operation.step(each.name())));
     }
 
+    /// The replay comes first, because it gives each compensation that the code still has the call of that code.
+    private Finding checkWithCompensations(Export.Call call, boolean isWorkflow) throws InterruptedException {
+        Compensations stored = context.store().get().compensations();
+        Map<String, EncodedCall> compensations = new TreeMap<>(stored.carried(call.seq()));
+        Finding finding = check(call, isWorkflow);
+        if (finding.verdict().stopsCall() || call.hasSucceeded()) {
+            return finding;
+        }
+        compensations.putAll(stored.open(call.seq()));
+        return compensations.entrySet().stream()
+                .flatMap(each -> obstacleTo(each.getValue())
+                        .map(why -> MISSING + "its compensation '" + each.getKey() + "' could not run: " + why)
+                        .stream())
+                .findFirst()
+                .map(message -> new Finding(Verdict.MISSING, message, finding.warnings()))
+                .orElse(finding);
+    }
+
+    private Optional<String> obstacleTo(EncodedCall compensation) {
+        CallKind kind = compensation.kind();
+        if (UnitNames.isPinned(kind.unit())) {
+            return Optional.empty();
+        }
+        Optional<FunctionDescriptor<?, ?>> function = context.host().function(kind.functionId());
+        return function.isEmpty()
+                ? Optional.of(lackOf(kind))
+                : Optional.of(readArguments(compensation, function.get()))
+                        .filter(it -> it.verdict().stopsCall())
+                        .map(Finding::message);
+    }
+
     private Finding check(Export.Call call, boolean isWorkflow) throws InterruptedException {
         if (UnitNames.isPinned(call.unit())) {
             return new Finding(Verdict.FITS, "it is pinned to " + call.unit() + ", and keeps that code");
         }
         Optional<FunctionDescriptor<?, ?>> function = context.host().function(call.functionId());
+        CallKind kind = new CallKind(call.functionId(), call.function(), 0, "", "");
         if (function.isEmpty()) {
-            return new Finding(Verdict.MISSING, MISSING + lackOf(call));
+            return new Finding(Verdict.MISSING, MISSING + lackOf(kind));
         } else if (!isWorkflow) {
-            return readArguments(call, function.get());
+            return readArguments(new EncodedCall(kind, call.options(), call.arguments()), function.get());
         } else if (context.host().runnable().stream().noneMatch(each -> each.id() == call.functionId())) {
             return new Finding(
                     Verdict.MISSING,
                     MISSING + call.function() + " is an instance method, and the check has no object for it; bind one,"
                             + " or give the command --setups");
         }
-        return new DryRun(context, scratch.claim(call, function.get()), function.get()).replay(PATIENCE);
+        return new DryRun(context, scratch.claim(call, function.get()), function.get(), call.hasSucceeded())
+                .replay(PATIENCE);
     }
 
-    private String lackOf(Export.Call call) {
+    private String lackOf(CallKind call) {
         String others = context.host().runnable().stream()
                 .filter(each -> each.name().equals(call.function()))
                 .map(Object::toString)
@@ -143,11 +178,9 @@ public final class NodeWorkflowCheck implements WorkflowCheck {
                         + "); keep the former function beside it until its calls have ended";
     }
 
-    private Finding readArguments(Export.Call call, FunctionDescriptor<?, ?> function) {
-        CallKind kind = new CallKind(call.functionId(), call.function(), 0, "", "");
+    private Finding readArguments(EncodedCall call, FunctionDescriptor<?, ?> function) {
         try {
-            var _ = new EncodedCall(kind, call.options(), call.arguments())
-                    .read(function, context.host().valuesOf(function));
+            var _ = call.read(function, context.host().valuesOf(function));
             return new Finding(Verdict.FITS, "it has no history to replay");
         } catch (DurableException e) {
             return new Finding(

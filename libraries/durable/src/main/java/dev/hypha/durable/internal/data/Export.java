@@ -3,6 +3,7 @@ package dev.hypha.durable.internal.data;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hypha.durable.CallState;
 import dev.hypha.durable.DurableException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,6 +61,11 @@ public record Export(int format, String id, Instant time, List<Call> calls) {
             requireAll(id, function, unit, options, callers, waits);
             arguments = Objects.requireNonNullElse(arguments, CheckedBytes.MISSING);
             waits = List.copyOf(waits);
+        }
+
+        public boolean hasSucceeded() {
+            return ending.filter(it -> it.state.equals(CallState.SUCCEEDED.name()))
+                    .isPresent();
         }
     }
 

@@ -69,6 +69,13 @@ public record Wake(
         return (reasonIn(waiting) + UNTIL).startsWith(oneLine(reason) + UNTIL);
     }
 
+    /// Whether two columns name the same wait, whenever it ends.
+    public static boolean hasSameReason(String waiting, String other) {
+        String reason = reasonIn(other);
+        int until = reason.lastIndexOf(UNTIL);
+        return hasReason(waiting, until < 0 ? reason : reason.substring(0, until));
+    }
+
     /// Without conditions that this release can read, the call must run at once to find out.
     public static Wake read(String waiting) {
         int line = waiting.indexOf('\n');

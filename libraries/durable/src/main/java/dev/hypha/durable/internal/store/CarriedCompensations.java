@@ -33,14 +33,19 @@ final class CarriedCompensations {
                 run.token());
     }
 
-    /// Makes them compensations of a locked call again, unless they have lapsed. One that the run has stored again
-    /// keeps its new call, and gets its former place.
-    static void restore(Sql sql, long seq) throws SQLException {
-        if (!sql.exists("""
+    /// Whether a call has some that have not lapsed.
+    static boolean areValid(Sql sql, long seq) throws SQLException {
+        return sql.exists("""
                 SELECT 1 FROM $waits WHERE seq = ? AND kind = 'carried' AND NOT EXISTS (
                     SELECT 1 FROM $waits WHERE seq = ? AND kind = 'history' AND state <> 'aside'
                     AND name NOT LIKE 'compensation %' AND name NOT LIKE 'marker %') LIMIT 1
-                """, seq, seq)) {
+                """, seq, seq);
+    }
+
+    /// Makes them compensations of a locked call again, unless they have lapsed. One that the run has stored again
+    /// keeps its new call, and gets its former place.
+    static void restore(Sql sql, long seq) throws SQLException {
+        if (!areValid(sql, seq)) {
             return;
         }
         sql.update("""

@@ -12,8 +12,10 @@ import dev.hypha.durable.internal.data.Origin;
 import dev.hypha.durable.internal.data.Timing;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /// Stores what undoes a workflow's work when it fails or is cancelled. [Undoing] decides when that runs.
 ///
@@ -68,6 +70,29 @@ public final class Compensations {
 
     public boolean has(long parent, String name) {
         return !database.read(sql -> stored(sql, parent, name)).isEmpty();
+    }
+
+    /// The calls of those that are neither withdrawn nor begun, by their names.
+    public Map<String, EncodedCall> open(long parent) {
+        return database.read(sql -> callsOf(sql, parent, "kind = 'compensation' AND state = 'open'"));
+    }
+
+    /// The calls of those that a cancel would [restore][CarriedCompensations], by their names.
+    public Map<String, EncodedCall> carried(long parent) {
+        return database.read(sql ->
+                CarriedCompensations.areValid(sql, parent) ? callsOf(sql, parent, "kind = 'carried'") : Map.of());
+    }
+
+    private static Map<String, EncodedCall> callsOf(Sql sql, long parent, String condition) throws SQLException {
+        return sql
+                .query(
+                        "SELECT name, value FROM $waits WHERE seq = ? AND " + condition,
+                        row -> Map.entry(row.getString("name"), Sql.text(row, "value")),
+                        parent)
+                .stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        it -> read(it.getKey(), it.getValue(), parent).call()));
     }
 
     /// Keeps a compensation from running. Its row stays, so that a later run does not store it again.

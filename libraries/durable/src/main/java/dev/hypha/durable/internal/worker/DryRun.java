@@ -24,6 +24,7 @@ public final class DryRun {
     private final DurableStore store;
     private final Runs runs;
     private final Run run;
+    private final boolean hasSucceeded;
     private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     public record Finding(Verdict verdict, String message, List<String> warnings) {
@@ -33,7 +34,9 @@ public final class DryRun {
     }
 
     /// @param context that of a store which is thrown away
-    public DryRun(WorkerContext context, Claim claim, FunctionDescriptor<?, ?> function) {
+    /// @param hasSucceeded whether the exported call has, so that it has passed all of its code
+    public DryRun(WorkerContext context, Claim claim, FunctionDescriptor<?, ?> function, boolean hasSucceeded) {
+        this.hasSucceeded = hasSucceeded;
         this.store = context.open();
         this.runs = new Runs(context, alarm);
         this.run = new Run(runs, 0, claim, new Claimer.Code(function, Optional.empty()), runs.takeFreeSlots());
@@ -76,7 +79,7 @@ public final class DryRun {
             case Report.Blocked it -> new Finding(Verdict.BLOCKED, textOf(it.why()));
             case Report.Succeeded _ -> new Finding(Verdict.FITS, "it ends");
             case Report.Continued _ -> new Finding(Verdict.FITS, "it continues as new");
-            case Report.Parked it -> stopped("it " + Wake.reasonIn(it.waiting()));
+            case Report.Parked it -> stopped("it " + Wake.reasonIn(it.waiting()), isBackInLaterAttempt(it));
             case Report.Failed it -> failed(it.failure());
             case Report.Retried it -> failed(it.failure());
             case Report.HandedBack it ->
@@ -87,17 +90,27 @@ public final class DryRun {
         };
     }
 
-    private Finding stopped(String where) {
-        return owesHistory()
+    /// A later attempt may have other names than the earlier ones, whose entries it never repeats. It has repeated
+    /// its own when it is back in the wait at which the workflow stands.
+    private boolean isBackInLaterAttempt(Report.Parked parked) {
+        return run.attempt() > 1
+                && run.claim()
+                        .waiting()
+                        .filter(it -> !Wake.read(it).blocked() && Wake.hasSameReason(it, parked.waiting()))
+                        .isPresent();
+    }
+
+    private Finding stopped(String where, boolean isBack) {
+        return owesHistory(isBack)
                 ? undecided(where + ", before it has repeated all of its history. The rest cannot be checked; to keep"
                         + " new steps and waits from the past, put them under Durable.patched")
                 : new Finding(Verdict.FITS, where);
     }
 
     /// Whether what follows could still contradict the history. This also warns of dropped steps.
-    private boolean owesHistory() {
+    private boolean owesHistory(boolean isBack) {
         Parent parent = run.parent();
-        return parent.history().isInPast()
+        return (!isBack && parent.history().isInPast())
                 || parent.replayCheck().beforeContinuing(store).isPresent();
     }
 
@@ -107,7 +120,7 @@ public final class DryRun {
                     ? undecided("its replay has ended with " + textOf(failure))
                     : new Finding(Verdict.THROWS, textOf(failure));
         } else if (isForUnknownId(threw.thrown())) {
-            return stopped("it turns to a call outside the export");
+            return stopped("it turns to a call outside the export", false);
         }
         String thrown = "it throws " + threw.thrown().headline()
                 + threw.thrown().frames().stream()
@@ -115,7 +128,8 @@ public final class DryRun {
                         .map(frame -> " at " + frame)
                         .orElse("");
         Parent parent = run.parent();
-        if (parent.history().isInPast()
+        if (hasSucceeded
+                || parent.history().isInPast()
                 || run.replay().isBeforeItsWait()
                 || (!parent.hasNamedOperations() && run.checkpoint().isEmpty())) {
             return new Finding(Verdict.THROWS, thrown);
