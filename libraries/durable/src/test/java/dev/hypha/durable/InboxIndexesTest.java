@@ -3,7 +3,9 @@ package dev.hypha.durable;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.durable.internal.StoreReader;
 import dev.hypha.durable.internal.store.Schema;
+import dev.hypha.local.LocalRuntime;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,30 @@ class InboxIndexesTest extends WithWorkers {
         runtime.close();
         database.open().close();
         assertEquals(2, database.count(PRESENT));
+    }
+
+    @Test
+    void aReaderAddsNothing() throws Exception {
+        database = TestDatabase.postgres();
+        String tables = "pg_class WHERE relnamespace = current_schema()::regnamespace";
+        read();
+        assertEquals(0, database.count(tables));
+
+        database.open().close();
+        database.sql("DROP INDEX $waits_topics, $waits_groups");
+        database.sql("ALTER TABLE $notices REPLICA IDENTITY DEFAULT");
+        read();
+        assertEquals(0, database.count(PRESENT));
+        assertEquals(1, database.count(tables + " AND relname = '$notices' AND relreplident = 'd'"));
+    }
+
+    private void read() {
+        try (LocalRuntime local = LocalRuntime.start();
+                StoreReader reader = new StoreReader(DurableOptions.of(database.keys()))) {
+            assertEquals(
+                    List.of(),
+                    reader.operatorOn(local, () -> {}).list(CallQuery.ALL).calls());
+        }
     }
 
     @Test

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
             "stays as it is. docs/testing.md is the guide.",
             "Exit code 1: a call would not go on, or was left out; 2: wrong usage."
         })
-final class CheckCommand extends DurableCommand {
+final class CheckCommand extends DurableCommand.Reading {
     @Mixin
     private CallSelection selection = new CallSelection();
 

@@ -12,6 +12,7 @@ import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.DurableOptions;
+import dev.hypha.durable.internal.StoreReader;
 import dev.hypha.local.LocalRuntime;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,10 +68,20 @@ abstract class DurableCommand extends ClusterCommand {
         passwordFile.ifPresent(file -> keys.put("durable.password-file", file.toString()));
         DefaultLog.quiet();
         try (LocalRuntime runtime = LocalRuntime.start()) {
-            return run(Durable.start(runtime, DurableOptions.of(keys).concurrency(0))
-                    .operator());
+            DurableOptions options = DurableOptions.of(keys).concurrency(0);
+            return this instanceof Reading
+                    ? read(runtime, options)
+                    : run(Durable.start(runtime, options).operator());
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private int read(LocalRuntime runtime, DurableOptions options) throws InterruptedException {
+        String warning = "hypha: this database has no tables of durable calls, and counts as empty; check "
+                + (path.isPresent() ? "--path" : "--url and its currentSchema");
+        try (StoreReader reader = new StoreReader(options)) {
+            return run(reader.operatorOn(runtime, () -> err().println(warning)));
         }
     }
 
@@ -108,6 +119,13 @@ abstract class DurableCommand extends ClusterCommand {
             calls.addAll(page.calls());
         }
         return calls.subList(0, Math.min(most, calls.size()));
+    }
+
+    /// A command that leaves the store as it is.
+    abstract static class Reading extends DurableCommand {
+        Reading(Surroundings surroundings) {
+            super(surroundings);
+        }
     }
 
     /// The options that select calls.

@@ -31,7 +31,7 @@ final class DurableViews {
     }
 
     @Command(name = "status", description = "Counts the calls, and lists workers, pauses, schedules and limits.")
-    static final class Status extends DurableCommand {
+    static final class Status extends DurableCommand.Reading {
         Status(Surroundings surroundings) {
             super(surroundings);
         }
@@ -81,7 +81,7 @@ final class DurableViews {
     }
 
     @Command(name = "ls", aliases = "list", description = "Lists the calls, the latest first, with why they wait.")
-    static final class Listing extends DurableCommand {
+    static final class Listing extends DurableCommand.Reading {
         @Mixin
         private Filter filter = new Filter();
 
@@ -134,7 +134,7 @@ final class DurableViews {
     @Command(
             name = "describe",
             description = "Shows why a call waits or has failed, and its steps, sleeps and signals.")
-    static final class Describe extends DurableCommand {
+    static final class Describe extends DurableCommand.Reading {
         @Parameters(paramLabel = "ID", description = "The id of a call or of a step.")
         private String id = "";
 
@@ -235,7 +235,7 @@ final class DurableViews {
     }
 
     @Command(name = "timeline", description = "Lists the steps, waits and compensations of a call with their times.")
-    static final class Timeline extends DurableCommand {
+    static final class Timeline extends DurableCommand.Reading {
         @Parameters(paramLabel = "ID", description = "The id of a call or of a step.")
         private String id = "";
 

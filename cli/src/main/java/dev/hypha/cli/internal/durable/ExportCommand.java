@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
             "An export contains arguments, results and messages, so it needs the right",
             "to call the functions. Exit code 1: a call was left out; 2: wrong usage."
         })
-final class ExportCommand extends DurableCommand {
+final class ExportCommand extends DurableCommand.Reading {
     @Mixin
     private CallSelection selection = new CallSelection();
 

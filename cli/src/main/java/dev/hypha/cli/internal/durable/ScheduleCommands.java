@@ -49,7 +49,7 @@ final class ScheduleCommands {
             name = "ls",
             aliases = "list",
             description = "Lists the schedules, with their pauses, last runs and owners.")
-    static final class Listing extends DurableCommand {
+    static final class Listing extends DurableCommand.Reading {
         Listing(Surroundings surroundings) {
             super(surroundings);
         }
@@ -94,8 +94,7 @@ final class ScheduleCommands {
 
     @Command(
             name = "pause",
-            description =
-                    "Stops its occurrences and backfills, also after restarts. A run that is under way continues.")
+            description = "Stops its occurrences and backfills, also after restarts. A run already submitted goes on.")
     static final class Pause extends ForSchedule {
         Pause(Surroundings surroundings) {
             super(surroundings);

@@ -27,7 +27,7 @@ final class WorkflowCommands {
     }
 
     @Command(name = "query", description = "Shows the values that a workflow has published, without waking it.")
-    static final class Query extends DurableCommand {
+    static final class Query extends DurableCommand.Reading {
         @Parameters(index = "0", paramLabel = "ID", description = "The id of the workflow.")
         private String id = "";
 

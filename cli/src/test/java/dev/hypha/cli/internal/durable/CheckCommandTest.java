@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.durable;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -14,8 +15,13 @@ import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -112,6 +118,42 @@ class CheckCommandTest {
         assertSaid(2, cluster.run("durable", "check", from, "order/1"), "give no ids");
         assertSaid(2, cluster.run("durable", "check", from, "--setting=a=b"), "needs --setups");
         assertSaid(1, cluster.run("durable", "check", from + ".gone"), "HYP-DUR-043");
+    }
+
+    @Test
+    void commandsThatOnlyReadLeaveEveryByteOfAnOlderStore() throws Exception {
+        Path older = folder.resolve("older.db");
+        execute(folder.resolve("calls.db"), "VACUUM INTO '" + older + "'");
+        execute(older, "DROP INDEX hypha_durable_waits_topics");
+        byte[] before = Files.readAllBytes(older);
+        for (String command : List.of(
+                "check",
+                "export",
+                "status",
+                "ls",
+                "describe order/1",
+                "timeline order/1",
+                "query order/1",
+                "schedule ls")) {
+            String[] words = Stream.concat(
+                            Stream.of(("durable " + command).split(" ", -1)), Stream.of("--path=" + older))
+                    .toArray(String[]::new);
+            Said said = cluster.run(words);
+            assertFalse(said.code() == 2 || said.err().contains("no tables"), said::toString);
+            assertArrayEquals(before, Files.readAllBytes(older), command);
+        }
+        assertSaid(0, cluster.run("durable", "check", "--path=" + older), "fits 2");
+
+        Path empty = Files.createFile(folder.resolve("empty.db"));
+        assertSaid(0, cluster.run("durable", "check", "--path=" + empty), "has no tables", "fits 0");
+        assertEquals(0, Files.size(empty));
+    }
+
+    private static void execute(Path file, String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
     }
 
     @Test

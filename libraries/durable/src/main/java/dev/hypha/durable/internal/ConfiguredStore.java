@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// The store of a node. It is opened on first use, and again after each failure, so that a node starts and runs other
 /// calls while its database is down. Thread safe.
 final class ConfiguredStore {
-    private final Supplier<Database> database;
+    private final Supplier<DurableStore> opener;
     private final Consumer<String> opened;
     private volatile @Nullable DurableStore store;
     private volatile boolean closed;
 
     /// @param opened receives the id of the store, once
-    ConfiguredStore(Supplier<Database> database, Consumer<String> opened) {
-        this.database = database;
+    ConfiguredStore(Supplier<DurableStore> opener, Consumer<String> opened) {
+        this.opener = opener;
         this.opened = opened;
     }
 
@@ -67,7 +67,7 @@ final class ConfiguredStore {
         }
         @Nullable DurableStore known = store;
         // Without a lock, at which callers would wait for each other's timeouts during an outage.
-        return known != null ? known : keep(DurableStore.open(database.get()));
+        return known != null ? known : keep(opener.get());
     }
 
     private DurableStore keep(DurableStore candidate) {

@@ -89,7 +89,7 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
     }
 
     private ConfiguredStore storeIn(Supplier<Database> database) {
-        return new ConfiguredStore(database, agreement::opened);
+        return new ConfiguredStore(() -> DurableStore.open(database.get()), agreement::opened);
     }
 
     public static DurableService of(DistributedRuntime runtime) {
@@ -124,6 +124,12 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
                 .or(() -> ConfiguredStore.named(options.settings(), true))
                 .map(this::storeIn);
         beginWork();
+    }
+
+    /// Gives a node a store that is open, and no worker.
+    synchronized void readFrom(DurableStore opened) {
+        settings = Map.of(DurableLibrary.CONCURRENCY.text(), "0");
+        store = Optional.of(new ConfiguredStore(() -> opened, agreement::opened));
     }
 
     private void fitToPool(DataSource source) {

@@ -53,7 +53,12 @@ public abstract class Database implements AutoCloseable {
 
     /// Opens a SQLite file, and creates it if necessary.
     public static Database sqlite(Path file) {
-        return SqliteDatabase.open(file);
+        return SqliteDatabase.open(file, true);
+    }
+
+    /// Opens a SQLite file that exists, and is only to be read.
+    public static Database sqliteAsItIs(Path file) {
+        return SqliteDatabase.open(file, false);
     }
 
     /// Opens a pool of connections to PostgreSQL.

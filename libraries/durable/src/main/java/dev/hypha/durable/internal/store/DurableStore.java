@@ -4,6 +4,7 @@ import dev.hypha.durable.internal.data.Millis;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// The durable calls in one database, divided by subject. Thread safe, also between processes. Every method of its
@@ -27,6 +28,11 @@ public final class DurableStore implements AutoCloseable {
             database.close();
             throw e;
         }
+    }
+
+    /// The store in a database, whose tables stay as they are. Empty if it has none.
+    public static Optional<DurableStore> find(Database database) {
+        return Schema.find(database).map(id -> new DurableStore(database, id));
     }
 
     /// The store as the application's transaction sees it.

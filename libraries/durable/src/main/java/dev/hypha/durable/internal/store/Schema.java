@@ -91,6 +91,13 @@ public final class Schema {
         return header.storeId();
     }
 
+    /// Returns the id of the store, or empty if there are no tables. It only reads.
+    static Optional<String> find(Database database) {
+        Optional<Header> header = database.read(Schema::headerIfAny);
+        header.ifPresent(found -> checkVersion(found, database.name()));
+        return header.map(Header::storeId);
+    }
+
     private static Optional<Header> headerIfAny(Sql sql) throws SQLException {
         return sql.dialect().hasTables(sql) ? Optional.of(header(sql)) : Optional.empty();
     }

@@ -37,6 +37,10 @@ public final class ScratchStore implements AutoCloseable {
         return folder.resolve(FILE);
     }
 
+    public DurableStore store() {
+        return DurableStore.open(database);
+    }
+
     /// Replaces all calls, and sets the clock to the time of the export, so that no wait ends because it is old.
     ///
     /// @param source names the export in a message

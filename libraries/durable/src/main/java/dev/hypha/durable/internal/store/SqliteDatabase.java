@@ -42,7 +42,8 @@ final class SqliteDatabase extends Database {
         this.reader = new Guarded(reader);
     }
 
-    static SqliteDatabase open(Path file) {
+    /// @param setsUp false leaves the journal mode, which the file keeps
+    static SqliteDatabase open(Path file, boolean setsUp) {
         Optional<String> problem = NativeLibraries.load("SQLite", SQLiteJDBCLoader::initialize);
         if (problem.isPresent()) {
             throw Errors.unavailable(problem.get());
@@ -54,9 +55,9 @@ final class SqliteDatabase extends Database {
                 Files.createDirectories(folder);
             }
             createIfMissing(absolute);
-            Connection writer = connect(absolute);
+            Connection writer = connect(absolute, setsUp);
             try {
-                return new SqliteDatabase(absolute.toString(), writer, connect(absolute));
+                return new SqliteDatabase(absolute.toString(), writer, connect(absolute, setsUp));
             } catch (SQLException e) {
                 writer.close();
                 throw e;
@@ -85,11 +86,14 @@ final class SqliteDatabase extends Database {
         }
     }
 
-    private static Connection connect(Path file) throws SQLException {
+    private static Connection connect(Path file, boolean setsUp) throws SQLException {
         SQLiteConfig config = new SQLiteConfig();
         config.setBusyTimeout((int) TIMEOUT.toMillis());
         config.setGetGeneratedKeys(false);
         Connection connection = config.createConnection("jdbc:sqlite:" + file.toUri());
+        if (!setsUp) {
+            return connection;
+        }
         long until = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try (Statement statement = connection.createStatement()) {
