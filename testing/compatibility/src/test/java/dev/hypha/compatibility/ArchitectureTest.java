@@ -72,8 +72,9 @@ class ArchitectureTest {
             # The engine of queries reads tables of state through the library, which nodes without an engine have too.
             sql.internal: sql-duckdb
 
-            # The clock of tests, the health of the store, and its schema.
+            # The clock of tests, the health of the store, and its schema; and the store for commands that only read.
             durable.internal.DurableHooks: testkit-cluster spring-boot-starter cli
+            durable.internal.StoreReader: cli
 
             # Backups of registers are commands, and no API.
             coordination.internal.backup: cli
