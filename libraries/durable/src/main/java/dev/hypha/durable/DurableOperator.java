@@ -189,7 +189,8 @@ public interface DurableOperator {
     /// Names who has sent each signal of a [#timeline].
     ///
     /// @param id the call
-    /// @return URIs by the names of the signals, without senders that had no identity
+    /// @return URIs by the names of the signals, without senders that had no identity. Those who have
+    ///     passed a signal on follow in brackets
     default Map<String, String> signalSenders(String id) {
         return Map.of();
     }

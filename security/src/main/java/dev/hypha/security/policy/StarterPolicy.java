@@ -8,8 +8,7 @@ public final class StarterPolicy {
     /// The policy as an object.
     ///
     /// @param cluster the cluster's name, as in the certificates
-    /// @return the rules of [#text], without a version, and without `cancel` for nodes, which only that version
-    needs
+    /// @return the rules of [#text] without the version, and without `cancel` for nodes
     public static Policy of(String cluster) {
         Policy read = PolicyReader.read("starter", text(cluster).replace("\nversion: 2\n", "\n"), _ -> {});
         return new Policy(

@@ -77,7 +77,9 @@ record Admission(Gate gate) {
         action = action.needs(Need.toCall(PREFIX + "write." + space));
         if (space.equals(PlanRegisters.SPACE)) {
             action = action.needs(
-                    PlanRegisters.evadesOwners(command) ? ADMINISTER_PLANS : Need.toActAsNode(PREFIX + "write." + space));
+                    PlanRegisters.evadesOwners(command)
+                            ? ADMINISTER_PLANS
+                            : Need.toActAsNode(PREFIX + "write." + space));
         }
         return gate.admit(List.of(from.identity()), action);
     }

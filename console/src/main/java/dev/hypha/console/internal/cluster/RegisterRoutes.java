@@ -1,7 +1,7 @@
 package dev.hypha.console.internal.cluster;
 
-import dev.hypha.console.internal.access.PolicyUser;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.hypha.console.internal.access.PolicyUser;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.QueryParameter;
@@ -88,7 +88,9 @@ final class RegisterRoutes {
 
     private Registers<RawValue> writable(ApiRequest request) {
         // These registers say whose plans are whose, and the console would write them with its own rights.
-        if (request.path("space").equals(PLANS_SPACE) && request.user() instanceof PolicyUser user && user.hasVersion()) {
+        if (request.path("space").equals(PLANS_SPACE)
+                && request.user() instanceof PolicyUser user
+                && user.hasVersion()) {
             user.require(Permission.ADMINISTER, "dev.hypha.coordination.write." + PLANS_SPACE);
         }
         return registers(request, "write", Permission.ADMINISTER);

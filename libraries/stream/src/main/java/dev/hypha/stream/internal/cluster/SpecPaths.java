@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// Finds the paths in the sections of a job by the names of their keys. That needs no class of the application, and
 /// covers the options of extensions.
 public final class SpecPaths {
-    private static final Pattern KEY_OF_PATH = Pattern.compile(".*(path|folder|(?<!pro)file|(?<!al)location)|secretfiles|refusedto");
+    private static final Pattern KEY_OF_PATH =
+            Pattern.compile(".*(path|folder|(?<!pro)file|(?<!al)location)|secretfiles|refusedto");
 
     private SpecPaths() {}
 
