@@ -97,18 +97,28 @@ public final class History {
             return kind.equals("checkpoint");
         }
 
+        public boolean isRequest() {
+            return kind.equals("request");
+        }
+
         /// Whether making it a second time would double an effect.
         public boolean startsWork() {
-            return kind.equals("step") || kind.equals("request");
+            return kind.equals("step") || isRequest();
         }
 
         String stored() {
             return kind + " " + name;
         }
 
+        static Operation read(String stored) {
+            int space = stored.indexOf(' ');
+            return new Operation(stored.substring(0, Math.max(0, space)), stored.substring(space + 1));
+        }
+
+        /// The name of a request is a hash, which nobody finds in the code.
         @Override
         public String toString() {
-            return "the " + kind + " '" + name + "'";
+            return isRequest() ? "a request (such as submit, send or cancel)" : "the " + kind + " '" + name + "'";
         }
     }
 
@@ -141,6 +151,10 @@ public final class History {
 
     History(Database database) {
         this.database = database;
+    }
+
+    public FailedAttempts failedAttempts() {
+        return new FailedAttempts(database, this);
     }
 
     /// The entries of a workflow, the oldest first. Those whose time is unknown come last.
@@ -214,11 +228,9 @@ public final class History {
     }
 
     private static Entry read(ResultSet row) throws SQLException {
-        String name = row.getString("name");
         String state = row.getString("state");
-        int space = name.indexOf(' ');
         return new Entry(
-                new Operation(name.substring(0, Math.max(0, space)), name.substring(space + 1)),
+                Operation.read(row.getString("name")),
                 Sql.optionalLong(row, "place"),
                 Sql.optionalLong(row, "began"),
                 state.equals("derived"),

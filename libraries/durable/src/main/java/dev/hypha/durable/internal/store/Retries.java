@@ -170,6 +170,7 @@ public final class Retries {
                     CASE WHEN due > {now} THEN due ELSE {now} END
                 FROM $calls c WHERE seq = ?
                 """, kind.queue(), holds, seq);
+        FailedAttempts.noteRetry(sql, seq);
         sql.update("UPDATE $waits SET state = 'open' WHERE seq = ? AND state = 'unreadable'", seq);
     }
 }

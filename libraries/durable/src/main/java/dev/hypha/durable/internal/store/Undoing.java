@@ -143,6 +143,10 @@ public final class Undoing {
                 .findFirst();
     }
 
+    public SecondTries secondTries() {
+        return new SecondTries(database);
+    }
+
     /// The steps whose failures a workflow has acted on, with the names of their functions.
     public Map<Long, String> failedSteps(long parent) {
         return database.read(sql -> sql.query("""

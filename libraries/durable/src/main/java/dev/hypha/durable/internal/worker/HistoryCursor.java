@@ -87,6 +87,7 @@ final class HistoryCursor {
             return;
         }
         long seq = run.runId().seq();
+        check.excuse(read(joined, history -> history.failedAttempts().unrepeated(run.runId(), run.attempt())));
         Optional<History.Operation> checkpoint = run.restoredCheckpoint();
         if (checkpoint.isEmpty()) {
             load(joined);
@@ -149,11 +150,23 @@ final class HistoryCursor {
         prepare(joined);
         noteCheckpoint(joined);
         check.made(operation);
+        if (joined.isEmpty()) {
+            storeRepeated(check.takeRepeated(operation));
+        }
         if (!isLoaded) {
             reachedBeforeLoading = Optional.of(operation);
             return Known.PERHAPS;
         }
         return moveTo(operation);
+    }
+
+    private void storeRepeated(Set<History.Operation> operations) throws InterruptedException {
+        if (!operations.isEmpty()) {
+            parent.change(store -> {
+                store.history().failedAttempts().repeated(run.runId(), operations);
+                return true;
+            });
+        }
     }
 
     private void noteCheckpoint(Optional<Transaction> joined) throws InterruptedException {
@@ -209,7 +222,7 @@ final class HistoryCursor {
 
     /// @param topic that of the messages for which the operation waits
     Known reach(History.Operation operation, Optional<String> topic) throws InterruptedException {
-        topic.ifPresent(it -> check.reads(operation, it));
+        topic.ifPresent(check::reads);
         Known known = pass(operation, Optional.empty());
         if (known == Known.NEW) {
             if (topic.isPresent()) {
@@ -228,7 +241,7 @@ final class HistoryCursor {
     /// @return false if changed code has put it before stored ones
     boolean appends(History.Operation operation) throws InterruptedException {
         hasAdded = true;
-        if (asksAnew && operation.kind().equals("request") && isInPast()) {
+        if (asksAnew && operation.isRequest() && isInPast()) {
             return false;
         }
         Optional<String> why = check.beforeNew(operation);

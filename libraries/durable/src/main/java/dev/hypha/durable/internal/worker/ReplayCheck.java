@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// Without `durable.strict-replay`, the last row spares the step at which the workflow stands. Nothing is built on it
 /// yet, and the history cannot show whether the code has dropped it or put it off until the next run.
 ///
+/// An entry that only failed attempts have made never blocks, because unchanged code may take another way after them.
+///
 /// Other steps and messages that it owes at its end get a warning. The checks return why the run must be blocked.
 final class ReplayCheck {
     private final Run run;
@@ -39,26 +40,53 @@ final class ReplayCheck {
     private final Set<History.Operation> doubtedMarkers = new HashSet<>();
     private final Set<History.Operation> madeBeforeLoading = new LinkedHashSet<>();
 
-    /// The topics that the run reads, and those of them for which it has a wait that it does not owe.
+    private final Set<History.Operation> ofFailedAttempts = new HashSet<>();
+    private final Set<History.Operation> newlyRepeated = new HashSet<>();
+
+    /// For each request, the last entry before it that has a name in the code.
+    private final Map<History.Operation, History.Operation> beforeRequests = new HashMap<>();
+
+    /// The topics that the run reads.
     private final Set<String> topics = new HashSet<>();
 
-    private final Set<String> topicsOfOwnWaits = new HashSet<>();
-    private final Map<History.Operation, String> unmatchedWaits = new HashMap<>();
     private Optional<History.Entry> furthest = Optional.empty();
     private @Nullable Map<History.Operation, History.Received> received;
     private boolean isLoaded;
-
-    /// Whether the run has made an operation that it does not owe since it was at the furthest entry.
-    private boolean hasTurnedOff;
 
     ReplayCheck(Run run) {
         this.run = run;
     }
 
+    /// Precedes [#owe] with the operations that only failed attempts have made.
+    void excuse(Set<History.Operation> operations) {
+        ofFailedAttempts.addAll(operations);
+    }
+
+    /// Hands over those of them that the run has repeated. So that a replay writes once, there are none while it is
+    /// among them.
+    Set<History.Operation> takeRepeated(History.Operation current) {
+        if (newlyRepeated.contains(current) && !ofFailedAttempts.isEmpty()) {
+            return Set.of();
+        }
+        Set<History.Operation> repeated = Set.copyOf(newlyRepeated);
+        newlyRepeated.clear();
+        return repeated;
+    }
+
     /// Gives the check the entries that the run is to repeat, the oldest first.
     void owe(List<History.Entry> entries) {
         entries.stream().filter(each -> !each.isAside()).forEach(each -> owed.put(each.operation(), each));
-        owed.keySet().stream().filter(History.Operation::isMarker).forEach(owedMarkers::add);
+        Optional<History.Operation> named = Optional.empty();
+        for (History.Operation each : owed.keySet()) {
+            if (each.isRequest()) {
+                named.ifPresent(it -> beforeRequests.put(each, it));
+            } else {
+                named = Optional.of(each);
+            }
+            if (each.isMarker() && !ofFailedAttempts.contains(each)) {
+                owedMarkers.add(each);
+            }
+        }
         isLoaded = true;
         madeBeforeLoading.forEach(this::made);
         madeBeforeLoading.clear();
@@ -66,19 +94,17 @@ final class ReplayCheck {
 
     /// Notes an operation of the run, stored or new.
     void made(History.Operation operation) {
+        if (ofFailedAttempts.remove(operation)) {
+            newlyRepeated.add(operation);
+        }
         if (!isLoaded) {
             madeBeforeLoading.add(operation);
             return;
         }
         Optional<History.Entry> entry = Optional.ofNullable(owed.remove(operation));
         owedMarkers.remove(operation);
-        Optional<String> topic = Optional.ofNullable(unmatchedWaits.remove(operation));
-        if (entry.isEmpty()) {
-            hasTurnedOff = true;
-            topic.ifPresent(topicsOfOwnWaits::add);
-        } else if (isBeyond(entry.get())) {
+        if (entry.filter(this::isBeyond).isPresent()) {
             furthest = entry;
-            hasTurnedOff = false;
         }
     }
 
@@ -108,13 +134,13 @@ final class ReplayCheck {
         return owedBeyond()
                 .findFirst()
                 .flatMap(next -> owed.values().stream()
-                        .filter(each -> each.operation().isMarker() && each.precedes(next))
+                        .filter(each -> owedMarkers.contains(each.operation()) && each.precedes(next))
                         .findFirst()
                         .map(marker -> otherBranch(marker.operation(), next.operation(), operation)));
     }
 
     private String otherBranch(History.Operation marker, History.Operation stored, History.Operation given) {
-        String difference = stored + ", where this code has " + given;
+        String difference = describe(stored) + ", where this code has " + given;
         return doubtedMarkers.contains(marker)
                 ? "code without " + marker + " has gone on to " + difference
                         + ". Deploy that code, or give the marker a new name"
@@ -122,10 +148,13 @@ final class ReplayCheck {
                         + ". Deploy code that has the marker";
     }
 
-    /// Precedes [#made] for a wait for the messages of a topic.
-    void reads(History.Operation wait, String topic) {
+    private String describe(History.Operation stored) {
+        return stored + (beforeRequests.containsKey(stored) ? " after " + beforeRequests.get(stored) : "");
+    }
+
+    /// Notes a wait for the messages of a topic.
+    void reads(String topic) {
         topics.add(topic);
-        unmatchedWaits.put(wait, topic);
     }
 
     Optional<String> beforeNewMessage(DurableStore store, String topic) {
@@ -137,12 +166,11 @@ final class ReplayCheck {
             return Optional.empty();
         }
         Optional<String> why = lostMessage(store, topics, "continues as new")
-                .or(() -> owedBeyond()
-                        .map(History.Entry::operation)
+                .or(() -> skipped()
                         .filter(each -> each.startsWork() || received(store).containsKey(each))
                         .findFirst()
-                        .filter(each -> !standsAt(each) && !(isLaterAttempt() && hasTurnedOff))
-                        .map(each -> "this code continues as new before " + each
+                        .filter(each -> !standsAt(each))
+                        .map(each -> "this code continues as new before " + describe(each)
                                 + ", which would be deleted with the history. Deploy code that gets there, and put the"
                                 + " change under Durable.patched"));
         if (why.isEmpty()) {
@@ -151,10 +179,15 @@ final class ReplayCheck {
         return why;
     }
 
+    /// What the current attempt has done after all that the run has repeated.
+    private Stream<History.Operation> skipped() {
+        return owedBeyond().map(History.Entry::operation).filter(each -> !ofFailedAttempts.contains(each));
+    }
+
     private boolean standsAt(History.Operation owedWork) {
         return !run.context().strictReplay()
                 && owedWork.kind().equals("step")
-                && owedBeyond().toList().getLast().operation().equals(owedWork);
+                && skipped().toList().getLast().equals(owedWork);
     }
 
     /// Returns what is to be recorded for a run. One that fails keeps its history, and so needs no check.
@@ -188,25 +221,13 @@ final class ReplayCheck {
         return owed.isEmpty();
     }
 
-    /// Such a run may have operations of its own in place of those of earlier attempts, as with its number in names.
-    private boolean isLaterAttempt() {
-        return run.attempt() > 1;
-    }
-
     private Optional<String> lostMessage(DurableStore store, Set<String> read, String verb) {
         return received(store).entrySet().stream()
-                .filter(each -> each.getValue()
-                        .topic()
-                        .filter(topic -> read.contains(topic) && !isReplaced(each.getKey(), topic))
-                        .isPresent())
+                .filter(each -> !ofFailedAttempts.contains(each.getKey())
+                        && each.getValue().topic().filter(read::contains).isPresent())
                 .findFirst()
                 .map(each -> "this code " + verb + " without " + each.getValue()
                         + ". Deploy code that receives it there, and put the change under Durable.patched");
-    }
-
-    private boolean isReplaced(History.Operation wait, String topic) {
-        return isLaterAttempt()
-                && (topicsOfOwnWaits.contains(topic) || !isBeyond(Objects.requireNonNull(owed.get(wait))));
     }
 
     /// What the owed waits have got, in their order.
@@ -225,9 +246,12 @@ final class ReplayCheck {
     private void warnOfOwed(DurableStore store) {
         Stream.concat(
                         received(store).values().stream()
-                                .filter(each -> each.topic().isPresent()),
-                        owed.keySet().stream().filter(History.Operation::startsWork))
+                                .filter(each -> each.topic().isPresent())
+                                .map(History.Received::toString),
+                        owed.keySet().stream()
+                                .filter(History.Operation::startsWork)
+                                .map(this::describe))
                 .findFirst()
-                .ifPresent(first -> run.warnings().leftBehind(run.claim(), first.toString()));
+                .ifPresent(first -> run.warnings().leftBehind(run.claim(), first));
     }
 }

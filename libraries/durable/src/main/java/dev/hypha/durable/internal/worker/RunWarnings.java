@@ -137,6 +137,17 @@ final class RunWarnings {
                 step);
     }
 
+    void mayOvertakeUndoing(Claim claim, String step) {
+        String function = claim.call().kind().function();
+        if (reported.add("overtaking by " + function)) {
+            LOG.warn(
+                    "HYP-DUR-036 the workflow '{}' of {} begins the step '{}' while a failed step of the same function, with other arguments, is being undone. If both work on the same thing, give them one ordered key",
+                    claim.id(),
+                    function,
+                    step);
+        }
+    }
+
     /// Warns of the messages and signals that some ended calls have not read.
     static void checkUnread(DurableStore store, long[] ended) {
         if (ended.length > 0) {

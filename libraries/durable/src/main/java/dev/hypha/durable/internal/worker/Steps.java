@@ -24,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -47,6 +49,9 @@ public final class Steps {
 
     /// The functions of the failed steps that may not be undone yet, by the numbers of those steps.
     private final Map<Long, String> undoing = new ConcurrentHashMap<>();
+
+    /// The compensations that a run of a step has stored since its own last new step.
+    private final Queue<EncodedCall> unchecked = new ConcurrentLinkedQueue<>();
 
     /// A run from a checkpoint does not see the failures before it.
     private final AtomicBoolean lacksFailures;
@@ -92,6 +97,7 @@ public final class Steps {
         parent.journal().storeBeforeChange();
         HistoryCursor.Known known = parent.history().reach(History.Operation.step(name));
         if (known != HistoryCursor.Known.STORED) {
+            awaitSameCompensations(name, watch);
             awaitUndoing(name, step, watch);
         }
         Submissions.Stored stored = parent.insisting(store -> known == HistoryCursor.Known.NEW
@@ -108,8 +114,8 @@ public final class Steps {
         return stored;
     }
 
-    /// Keeps a second try from being undone by the compensations of the first. Steps of other functions do not wait:
-    /// they may be what those compensations wait for, or tell somebody of the failure.
+    /// Keeps a second try from being undone by the compensations of the first. Other steps do not wait: they may be
+    /// what those compensations wait for, tell somebody of the failure, or be the next item of a batch.
     private void awaitUndoing(String name, NewCall step, Watch watch) throws InterruptedException {
         if (lacksFailures.getAndSet(false)) {
             undoing.putAll(parent.insisting(
@@ -121,14 +127,42 @@ public final class Steps {
                         .isPresent()) {
             return;
         }
-        String reason = "awaits the compensations of a failed step, to begin '" + name + "'";
-        parent.enterWait(reason);
-        for (var each : Map.copyOf(undoing).entrySet()) {
-            if (each.getValue().equals(function)) {
-                awaitEach(reason, store -> awaitedFor(store, each.getKey(), name), watch);
-                undoing.remove(each.getKey());
+        long[] sameFunction = undoing.entrySet().stream()
+                .filter(each -> each.getValue().equals(function))
+                .mapToLong(Map.Entry::getKey)
+                .toArray();
+        for (long each : parent.insisting(
+                store -> Optional.of(store.undoing().secondTries().withArgumentsOf(step.call(), sameFunction)))) {
+            awaitUndone(each, name, watch);
+        }
+        for (long each : sameFunction) {
+            if (undoing.containsKey(each)
+                    && parent.insisting(store -> Optional.of(store.undoing().progressOf(each)))
+                            .isPresent()) {
+                run.warnings().mayOvertakeUndoing(run.claim(), name);
+                return;
+            }
+            undoing.remove(each);
+        }
+    }
+
+    /// A step with other arguments is a second try too, if it stores a compensation that the first has stored.
+    private void awaitSameCompensations(String name, Watch watch) throws InterruptedException {
+        while (!unchecked.isEmpty()) {
+            EncodedCall compensation = unchecked.remove();
+            OptionalLong first = parent.insisting(store -> Optional.of(
+                    store.undoing().secondTries().withCompensation(run.runId().seq(), compensation)));
+            if (first.isPresent()) {
+                awaitUndone(first.getAsLong(), name, watch);
             }
         }
+    }
+
+    private void awaitUndone(long failedStep, String next, Watch watch) throws InterruptedException {
+        String reason = "awaits the compensations of a failed step, to begin '" + next + "'";
+        parent.enterWait(reason);
+        awaitEach(reason, store -> awaitedFor(store, failedStep, next), watch);
+        undoing.remove(failedStep);
     }
 
     /// A dead letter may stay for ever, and must not stop the steps of a batch.
@@ -151,6 +185,9 @@ public final class Steps {
     public void compensate(String name, NewCall call) throws InterruptedException {
         parent.begin("compensation", name);
         var _ = parent.history().reach(History.Operation.compensation(name));
+        if (run.claim().parentFunction().isPresent()) {
+            unchecked.add(call.call());
+        }
         change(store -> store.compensations().add(run.runId(), name, call));
     }
 

@@ -1,0 +1,69 @@
+package dev.hypha.durable.internal.store;
+
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Which entries of a history only failed attempts have made. An operator's retry also begins a new attempt.
+///
+/// The first run of a later attempt lists all entries as `unrepeated`, and notes its number in the row `attempt`. Runs
+/// remove from the list what they repeat. Earlier releases do neither, so their work in a later attempt is listed too.
+public final class FailedAttempts {
+    private final Database database;
+    private final History history;
+
+    FailedAttempts(Database database, History history) {
+        this.database = database;
+        this.history = history;
+    }
+
+    /// Makes the next run list the entries, although its attempt has the number 1 again.
+    static void noteRetry(Sql sql, long seq) throws SQLException {
+        sql.update("""
+                INSERT INTO $waits (seq, kind, name, value) SELECT seq, 'attempt', '', '0' FROM $queue WHERE seq = ? AND steps = 1
+                ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
+                """, seq);
+    }
+
+    /// The operations that an attempt has not repeated yet. A run must ask before it adds an entry.
+    public Set<History.Operation> unrepeated(RunId run, int attempt) {
+        String number = String.valueOf(attempt);
+        List<String> noted = database.read(
+                sql -> sql.texts("SELECT value FROM $waits WHERE seq = ? AND kind = 'attempt'", run.seq()));
+        if (noted.isEmpty() && attempt == 1) {
+            return Set.of();
+        } else if (!noted.contains(number)) {
+            list(run, number);
+        }
+        return database
+                .read(sql -> sql.texts("SELECT name FROM $waits WHERE seq = ? AND kind = 'unrepeated'", run.seq()))
+                .stream()
+                .map(History.Operation::read)
+                .collect(Collectors.toSet());
+    }
+
+    private void list(RunId run, String attempt) {
+        Object names = names(history.of(run.seq()).stream()
+                .filter(each -> !each.isAside())
+                .map(History.Entry::operation)
+                .toList());
+        var _ = database.single(sql -> sql.update("""
+                INSERT INTO $waits (seq, kind, name, value) SELECT seq, 'attempt', '', ? FROM $queue WHERE {run}
+                UNION ALL SELECT seq, 'unrepeated', given.value, '' FROM $queue, {texts} WHERE {run}
+                ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
+                """, attempt, run.seq(), run.token(), names, run.seq(), run.token()));
+    }
+
+    public void repeated(RunId run, Collection<History.Operation> operations) {
+        var _ = database.single(sql -> sql.update("""
+                DELETE FROM $waits WHERE seq = ? AND kind = 'unrepeated'
+                AND name IN (SELECT given.value FROM $queue, {texts} WHERE {run})
+                """, run.seq(), names(operations), run.seq(), run.token()));
+    }
+
+    private static Object names(Collection<History.Operation> operations) {
+        return operations.stream().map(History.Operation::stored).toArray(String[]::new);
+    }
+}

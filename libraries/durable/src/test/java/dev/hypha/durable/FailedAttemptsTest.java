@@ -1,0 +1,139 @@
+package dev.hypha.durable;
+
+import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.RetryPolicy;
+import dev.hypha.TaskContext;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What only a failed attempt has done never blocks. What the current attempt has done or repeated does.
+@Timeout(180)
+class FailedAttemptsTest extends WithWorkers {
+    private static final Path FIXTURE = Path.of("src/test/resources/schema-1/attempts-1.sql");
+
+    private void submitRetrying(Callable<String> code) {
+        scripts.define("id", code);
+        var _ = durable.submit("id", repeatable("id").retrying(RetryPolicy.upTo(2)));
+    }
+
+    private void release(Callable<String> code) throws Exception {
+        runtime.close();
+        scripts.define("id", code);
+        database.sql("UPDATE $queue SET due = 0 WHERE waiting IS NOT NULL");
+        start();
+    }
+
+    private static int take(String wait) throws InterruptedException {
+        return Durable.current().receive(wait, "book", Integer.class, FOR_EVER).orElseThrow();
+    }
+
+    private static void failFirstAttempt() {
+        if (TaskContext.current().attempt() == 1) {
+            throw new IllegalStateException("once");
+        }
+    }
+
+    private static String account(String wait, int failingTurn) throws InterruptedException {
+        int sum = 0;
+        for (int i = 0; i < 2; i++) {
+            if (i == failingTurn) {
+                failFirstAttempt();
+            }
+            sum += take(wait + i);
+            Durable.current().publish("sum", sum);
+        }
+        return "" + sum;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aRetryDoesNotExcuseTheMessagesOfTheCurrentAttempt(int failingTurn) throws Exception {
+        start();
+        submitRetrying(() -> account("booking ", failingTurn));
+        durable.send("id", "book", "a", 300);
+        awaitRest("id", "'booking 1'");
+
+        release(() -> account("entry ", failingTurn));
+        awaitReason("id", "goes on without the message 'a' of 'book'");
+        assertEquals(Optional.of(300), durable.query("id", "sum", Integer.class));
+    }
+
+    private static void handleFailure(String by) throws InterruptedException {
+        Durable own = Durable.current();
+        if (by.equals("request")) {
+            var _ = own.submit("note", repeatable("note"));
+        } else if (by.equals("message")) {
+            var _ = take("drain");
+        } else if (by.equals("steps") || own.patched("ticket")) {
+            step("alert");
+            step("ticket");
+        }
+    }
+
+    private static String order(String handling, AtomicBoolean isBroken) throws InterruptedException {
+        int amount = take("first");
+        if (isBroken.getAndSet(false)) {
+            handleFailure(handling);
+            throw new IllegalStateException("broken");
+        }
+        if (handling.equals("marker")) {
+            step("ship");
+        }
+        return Durable.current().continueAsNew(repeatable("state " + amount));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "request, false", "steps, false", "message, false", "marker, false",
+        "request, true", "steps, true", "message, true", "marker, true"
+    })
+    void aFailedBranchDoesNotBlockUnchangedCode(String handling, boolean byOperator) throws Exception {
+        start();
+        AtomicBoolean isBroken = new AtomicBoolean(true);
+        scripts.define("id", () -> order(handling, isBroken));
+        var _ = durable.submit("id", repeatable("id").retrying(RetryPolicy.upTo(byOperator ? 1 : 2)));
+        durable.send("id", "book", "a", 1);
+        durable.send("id", "book", "b", 2);
+        if (byOperator) {
+            awaitState("id", CallState.FAILED);
+            durable.operator().retry("id");
+        }
+        assertEquals("state 1 done", join("id"));
+    }
+
+    @Test
+    void aSkippedRequestIsNamedByTheEntryBeforeIt() throws Exception {
+        start();
+        submitParent("id", () -> {
+            step("bill");
+            handleFailure("request");
+            return signal("go");
+        });
+        awaitRest("id", "'go'");
+        release(() -> Durable.current().continueAsNew(repeatable(step("bill"))));
+        awaitReason("id", "before a request (such as submit, send or cancel) after the step 'bill'");
+    }
+
+    /// The first attempt has taken `first`, and run two steps. The second has repeated `first`, and waits for `second`.
+    @Test
+    void theStoredListStillTellsTheAttemptsApart() throws Exception {
+        database = TestDatabase.sqlite(folder.resolve("stored.db"));
+        restore(FIXTURE);
+        database.sql("UPDATE $queue SET waiting = NULL");
+        scripts.define("id", () -> "" + take("other"));
+        start();
+        awaitReason("id", "goes on without the message 'a' of 'book'");
+
+        release(() -> Durable.current().continueAsNew(repeatable("state " + take("first"))));
+        assertEquals("state 1 done", join("id"));
+    }
+}
