@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What only a failed attempt has done never blocks. What the current attempt has done or repeated does.
 @Timeout(180)
 class FailedAttemptsTest extends WithWorkers {
-    private static final Path FIXTURE = Path.of("src/test/resources/schema-1/attempts-1.sql");
+    private static final Path FIXTURE = Path.of("src/test/resources/schema-1/failed-attempts-1.sql");
 
     private void submitRetrying(Callable<String> code) {
         scripts.define("id", code);

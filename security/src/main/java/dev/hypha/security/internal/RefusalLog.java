@@ -1,6 +1,5 @@
 package dev.hypha.security.internal;
 
-import dev.hypha.security.Identity;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +21,7 @@ public final class RefusalLog {
     private final int linesMax;
     private final LongSupplier nanoTime;
     private final Consumer<String> lines;
-    private final Map<Identity, Integer> written = new HashMap<>();
+    private final Map<String, Integer> written = new HashMap<>();
     private long periodSince;
     private long omitted;
 
@@ -37,7 +36,7 @@ public final class RefusalLog {
     }
 
     /// Logs a refusal, unless its caller has had too many.
-    public synchronized void refused(Identity caller, String line) {
+    public synchronized void refused(String caller, String line) {
         long now = nanoTime.getAsLong();
         if (now - periodSince >= PERIOD_NANOS) {
             if (omitted > 0) {

@@ -27,7 +27,7 @@ final class AccessLog {
     /// Reports access that is denied, or would be.
     void refused(Access access, Decision decision, PolicyAuthorizer.Mode mode) {
         log.refused(
-                access.caller(),
+                access.caller().uri(),
                 access.caller()
                         + (mode == PolicyAuthorizer.Mode.AUDIT ? " would not be allowed to " : " may not ")
                         + access.wish() + " on node " + access.target().node() + ", " + decision.because());

@@ -31,12 +31,12 @@ final class AuditLog {
     }
 
     void refused(List<Identity> callers, Action action, Denial denial) {
-        refusals.refused(denial.access().caller(), request(callers, action) + ": refused; " + denial.message());
+        refusals.refused(denial.access().caller().uri(), request(callers, action) + ": refused; " + denial.message());
     }
 
     void wouldRefuse(List<Identity> callers, Action action, Denial denial) {
         refusals.refused(
-                denial.access().caller(),
+                denial.access().caller().uri(),
                 request(callers, action) + ": would be refused without the audit mode; " + denial.message());
     }
 
