@@ -13,6 +13,7 @@ import dev.hypha.security.SpiffeId;
 import dev.hypha.security.policy.Policy;
 import dev.hypha.security.policy.PolicyAuthorizer;
 import dev.hypha.security.policy.PolicyFile;
+import dev.hypha.testkit.internal.TeamsGuide;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -76,7 +77,15 @@ public final class Teams implements AutoCloseable {
     }
 
     public void follow(int version, String... allRules) throws IOException {
-        String text = (version == 1 ? "" : "version: " + version + "\n") + "rules:\n" + String.join("", allRules);
+        follow((version == 1 ? "" : "version: " + version + "\n") + "rules:\n" + String.join("", allRules));
+    }
+
+    /// Follows the policy of `docs/teams.md`, and further rules.
+    public void followGuide(String... moreRules) throws IOException {
+        follow(TeamsGuide.policy() + String.join("", moreRules));
+    }
+
+    private void follow(String text) throws IOException {
         rules.replace(PolicyFile.read(Files.writeString(folder.resolve("policy.yaml"), text), _ -> {}));
     }
 

@@ -11,12 +11,15 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.NodeServices;
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import dev.hypha.security.Identity;
-import dev.hypha.security.Permission;
 import dev.hypha.security.policy.Policy;
+import dev.hypha.security.policy.PolicyFile;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.TeamsGuide;
 import dev.hypha.units.internal.KeyFile;
 import dev.hypha.units.internal.TemporaryUnit;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,28 +47,30 @@ class UnitRightsTest implements TemporaryUnit.Listener {
     /// They answer only workers.
     private static final List<String> BETWEEN_WORKERS = List.of("send", "exchange");
 
-    private static final Policy POLICY = Policy.builder()
-            .version(2)
-            .allow(
-                    "staff",
-                    rule -> rule.principals("hypha:*", identity("operator"))
-                            .functions("*")
-                            .permissions(Permission.values()))
-            .allow("reader", rule -> rule.principals(identity("reader")).permissions(Permission.READ_STATE))
-            .allow("orders", rule -> running(rule, "orders", "shop.Shop.*"))
-            .allow("payroll", rule -> running(rule, "payroll", "shop.Payroll.*"))
-            .allow("partner", rule -> running(rule, "partner", "shop.Shop.*"))
-            .build();
+    /// The members of this cluster have no certificates, so the guide's rule for nodes does not apply to them.
+    private static final String MEMBERS = """
+              - {name: members, effect: allow, principals: ["hypha:*"], functions: ["*"],
+                 permissions: [call, read-state, cancel, drain, administer]}
+            """;
 
     private final List<String> refusals = new CopyOnWriteArrayList<>();
 
     @TempDir
     private Path folder;
 
-    private static Policy.Scope running(Policy.Scope rule, String team, String functions) {
-        return rule.principals(identity(team))
-                .permissions(Permission.CALL, Permission.ADMINISTER)
-                .functions("dev.hypha.units.*", functions);
+    /// The policy of `docs/teams.md`, and for each team the rule of `docs/run.md`.
+    private Policy policy() throws IOException {
+        String text = TeamsGuide.policy()
+                + MEMBERS
+                + running("orders", "shop.Shop.*")
+                + running("payroll", "shop.Payroll.*")
+                + running("partner", "shop.Shop.*");
+        return PolicyFile.read(Files.writeString(folder.resolve("policy.yaml"), text));
+    }
+
+    private static String running(String team, String functions) {
+        return "  - {name: " + team + "-run, effect: allow, principals: [" + identity(team) + "],"
+                + " permissions: [call, administer], functions: [dev.hypha.units.*, " + functions + "]}\n";
     }
 
     private static String identity(String client) {
@@ -93,7 +98,8 @@ class UnitRightsTest implements TemporaryUnit.Listener {
 
     @Test
     void eachCallerGetsWhatTheTableSays() throws Exception {
-        try (Nodes nodes = Nodes.start(1, folder, "", (_, node) -> node.policy(POLICY))) {
+        Policy policy = policy();
+        try (Nodes nodes = Nodes.start(1, folder, "", (_, node) -> node.policy(policy))) {
             nodes.key().write(folder.resolve("key"));
             for (List<String> row : rows()) {
                 List<String> found = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.NodeId;
+import dev.hypha.cli.teams.TeamCluster;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.TaskInfo;
 import dev.hypha.core.TaskReport;

@@ -6,10 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
+import dev.hypha.cli.teams.TeamCluster;
 import dev.hypha.graph.GraphCluster;
 import dev.hypha.graph.JobFile;
 import dev.hypha.graph.JobSpec;
@@ -26,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,7 +32,6 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /// Jobs belong to those who submit them.
 class JobOwnersTest {
@@ -134,37 +129,18 @@ class JobOwnersTest {
     @Test
     void eachChangeAndRefusalIsRecordedWithTheUserBehindTheConsole() throws Exception {
         allowTeams(2);
-        Logger audit = (Logger) LoggerFactory.getLogger("dev.hypha.audit");
-        List<String> lines = new CopyOnWriteArrayList<>();
-        AppenderBase<ILoggingEvent> record = new AppenderBase<>() {
-            @Override
-            protected void append(ILoggingEvent line) {
-                lines.add(line.getFormattedMessage());
-            }
-        };
-        record.start();
-        Level before = audit.getLevel();
-        audit.setLevel(Level.INFO);
-        audit.addAppender(record);
-        try {
-            String id = submit("orders", "recorded").id();
-            SubmittedStream job =
-                    StreamCluster.find(cluster.client("operator"), id).orElseThrow();
-            assertThrows(
-                    StreamException.class,
-                    () -> JobUser.call(new Identity(TeamCluster.identity("payroll")), job::cancel));
-            var _ = JobUser.call(new Identity(ORDERS), job::cancel);
+        String id = submit("orders", "recorded").id();
+        SubmittedStream job = StreamCluster.find(cluster.client("operator"), id).orElseThrow();
+        assertThrows(
+                StreamException.class, () -> JobUser.call(new Identity(TeamCluster.identity("payroll")), job::cancel));
+        var _ = JobUser.call(new Identity(ORDERS), job::cancel);
 
-            String cancel = " (through " + OPERATOR + ") asks to cancel the stream '" + id + "'";
-            assertHas(
-                    String.join("\n", lines),
-                    ORDERS + " asks to submit the stream '" + id + "': allowed",
-                    "payroll" + cancel + " of " + ORDERS + ": refused",
-                    ORDERS + cancel + ": allowed");
-        } finally {
-            audit.detachAppender(record);
-            audit.setLevel(before);
-        }
+        String cancel = " (through " + OPERATOR + ") asks to cancel the stream '" + id + "'";
+        assertHas(
+                String.join("\n", cluster.record().with(id)),
+                ORDERS + " asks to submit the stream '" + id + "': allowed",
+                "payroll" + cancel + " of " + ORDERS + ": refused",
+                ORDERS + cancel + ": allowed");
     }
 
     @Test

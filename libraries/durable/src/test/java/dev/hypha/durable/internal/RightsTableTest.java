@@ -38,10 +38,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Every kind of request about a call or a schedule of `orders`, from each kind of caller, under a policy of version 2.
+/// Every kind of request about a call or a schedule of `orders`, from each kind of caller. The policy is that of
+/// `docs/teams.md`, in which each team also administers its own functions.
 @Timeout(300)
 class RightsTableTest {
-    /// `partner` has the same rules as `orders`, without `administer`. A cell is `no` for a refusal, `none` for a list
+    /// `partner` calls what `orders` calls, without `administer`. A cell is `no` for a refusal, `none` for a list
     /// without the work of `orders`, and `yes` otherwise. `logged` is a `yes` with a line in the record.
     private static final String TABLE = """
             request            nobody payroll partner orders reader operator
@@ -96,11 +97,6 @@ class RightsTableTest {
     private Durable orders;
     private int cells;
 
-    private static String team(String name, String functions) {
-        return allow(name, "functions: [" + functions + "]")
-                + allow(name, "functions: [" + functions + "], signals: ['*'], owners: [self]");
-    }
-
     @Test
     void theTableListsEveryKindOfRequest() {
         assertEquals(
@@ -113,14 +109,10 @@ class RightsTableTest {
     @Test
     void eachCallerGetsWhatTheTableSays() throws Exception {
         try (Teams teams = new Teams(folder, TestDatabase.sqlite(folder.resolve("calls.db")))) {
-            teams.follow(
-                    2,
-                    Teams.OPERATOR,
-                    allow("reader", "permissions: [read-state]"),
-                    team("orders", "shop.Orders.*"),
+            teams.followGuide(
                     allow("orders", "permissions: [administer], functions: [shop.Orders.*]"),
-                    team("partner", "shop.Orders.*"),
-                    team("payroll", "shop.Payroll.*"),
+                    allow("partner", "functions: [shop.Orders.*]"),
+                    allow("partner", "functions: [shop.Orders.*], signals: ['*'], owners: [self]"),
                     allow("payroll", "permissions: [administer], functions: [shop.Payroll.*]"));
             worker = DurableService.of(teams.worker("a", "durable.concurrency=0"));
             List<String> lines =

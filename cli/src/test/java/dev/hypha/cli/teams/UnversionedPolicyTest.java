@@ -1,21 +1,24 @@
-package dev.hypha.cli.internal.plan;
+package dev.hypha.cli.teams;
 
-import static dev.hypha.cli.internal.plan.TeamCluster.calling;
-import static dev.hypha.cli.internal.plan.TeamCluster.identity;
-import static dev.hypha.cli.internal.plan.TeamCluster.plan;
-import static dev.hypha.cli.internal.plan.TeamCluster.waiting;
+import static dev.hypha.cli.teams.TeamCluster.identity;
+import static dev.hypha.cli.teams.TeamPlans.calling;
+import static dev.hypha.cli.teams.TeamPlans.waiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.coordination.Condition;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.internal.backup.Backups;
+import dev.hypha.rollout.Plan;
 import dev.hypha.rollout.Rollout;
 import dev.hypha.rollout.RolloutState;
 import dev.hypha.rollout.Rollouts;
+import dev.hypha.rollout.internal.AllowList;
+import dev.hypha.rollout.internal.ExtensionRegistry;
 import dev.hypha.rollout.internal.PlanReader;
 import dev.hypha.rollout.internal.PlanRecord;
 import dev.hypha.rollout.internal.PlanStore;
@@ -39,15 +42,26 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class UnversionedPolicyTest {
     private static TeamCluster cluster;
+    private static ClusterRuntime worker;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        cluster = new TeamCluster(folder, "");
+        cluster = new TeamCluster(folder);
+        cluster.follow(cluster.guide().replace("version: 2\n", "") + TeamPlans.NO_PAY);
+        worker = cluster.nodeWithStores();
     }
 
     @AfterAll
     static void stop() {
         cluster.close();
+    }
+
+    /// What a driver makes of a plan.
+    private static PlanReader.Checked checked(Plan plan, String suffix) {
+        try (ExtensionRegistry registry =
+                new ExtensionRegistry(worker, new AllowList(List.of("*")), Optional.empty())) {
+            return new PlanReader(registry).read(plan.text(), suffix, Map.of());
+        }
     }
 
     private static RolloutState endOf(Rollout rollout) throws InterruptedException {
@@ -57,19 +71,19 @@ class UnversionedPolicyTest {
     @Test
     void onlyWhatARuleDeniesIsRefused() throws Exception {
         Rollouts orders = cluster.rollouts("orders");
-        assertEquals(RolloutState.COMPLETED, endOf(orders.submit(calling("unnamed", "plans.other.tidy"))));
-        assertEquals(RolloutState.FAILED, endOf(orders.submit(calling("denied", "plans.payroll.pay"))));
+        assertEquals(RolloutState.COMPLETED, endOf(orders.submit(calling("unnamed", "shop.Other.tidy"))));
+        assertEquals(RolloutState.FAILED, endOf(orders.submit(calling("denied", "shop.Payroll.pay"))));
         assertEquals(
                 List.of("denied"), cluster.rollouts("payroll").find("denied").cancel());
         assertThrows(CoordinationException.class, cluster.rollouts("payroll").find("denied")::takeOver);
-        assertEquals(List.of(), TeamSteps.ranIn("denied"));
+        assertEquals(List.of(), TeamFunctions.ranIn("denied"));
     }
 
     @Test
     void namingAUserWithoutRulesLiftsNoDenial() throws Exception {
         Rollouts rollouts = cluster.rollouts("orders").forUser(new Identity(identity("nobody")));
-        assertEquals(RolloutState.FAILED, endOf(rollouts.submit(calling("behind", "plans.orders.refund"))));
-        assertEquals(List.of(), TeamSteps.ranIn("behind"));
+        assertEquals(RolloutState.FAILED, endOf(rollouts.submit(calling("behind", "shop.Orders.payOut"))));
+        assertEquals(List.of(), TeamFunctions.ranIn("behind"));
     }
 
     /// As the clients of earlier releases do, and with an owner of its choice.
@@ -78,8 +92,7 @@ class UnversionedPolicyTest {
         Coordination coordination = cluster.coordination("orders");
         for (Optional<Owner> stated :
                 List.of(Optional.<Owner>empty(), Optional.of(Owner.ofUris(List.of(identity("operator")))))) {
-            PlanReader.Checked checked =
-                    cluster.checked(calling("direct", "plans.payroll.pay"), "" + stated.isPresent());
+            PlanReader.Checked checked = checked(calling("direct", "shop.Payroll.pay"), "" + stated.isPresent());
             PlanRecord plan = checked.plan().orElseThrow();
             new PlanWriter(new PlanStore(coordination)).add(plan, checked.tasks(), stated);
             Rollout rollout = cluster.rollouts("orders").find(plan.id());
@@ -94,12 +107,12 @@ class UnversionedPolicyTest {
                     () -> registers.putFor("owner/" + plan.id(), "", Duration.ofSeconds(1), Condition.always()));
             assertEquals(identity("orders"), rollout.owner());
         }
-        assertEquals(List.of(), TeamSteps.ranIn("direct"));
+        assertEquals(List.of(), TeamFunctions.ranIn("direct"));
     }
 
     @Test
     void aPlanUnderAnotherKeyIsNoPlan() throws Exception {
-        PlanRecord plan = cluster.checked(waiting("misplaced"), "1").plan().orElseThrow();
+        PlanRecord plan = checked(waiting("misplaced"), "1").plan().orElseThrow();
         var _ = cluster.coordination("orders")
                 .registers("rollout", Object.class)
                 .put("state/misplaced", Map.of("plan", plan));
@@ -114,6 +127,6 @@ class UnversionedPolicyTest {
         var _ = Backups.backUp(operator, folder.resolve("backup"));
         var _ = Backups.restore(operator, folder.resolve("backup"), Set.of("rollout"), true);
         assertEquals(identity("orders"), rollout.owner());
-        cluster.awaitRecord(identity("operator") + " asks to restore the space rollout: allowed");
+        cluster.record().await(identity("operator") + " asks to restore the space rollout: allowed");
     }
 }

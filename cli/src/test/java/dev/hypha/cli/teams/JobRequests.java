@@ -1,4 +1,4 @@
-package dev.hypha.cli.internal.job;
+package dev.hypha.cli.teams;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,7 +9,6 @@ import dev.hypha.CallFailedException;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.cluster.ClusterRuntime;
-import dev.hypha.console.Console;
 import dev.hypha.graph.GraphCluster;
 import dev.hypha.graph.JobFile;
 import dev.hypha.graph.JobSpec;
@@ -32,8 +31,6 @@ import dev.hypha.stream.internal.cluster.Messages;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import dev.hypha.testkit.internal.Await;
 import java.lang.reflect.Method;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +40,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Makes the requests that the rows of [JobRightsTest] name. The jobs and files that they concern are those of
+/// Makes the requests that the rows of [JobRows] name. The jobs and files that they concern are those of
 /// `orders`. Methods return whether a request was allowed, and fail if it has another error.
 final class JobRequests {
     private static final List<String> CALLS = List.of(
@@ -228,7 +225,7 @@ final class JobRequests {
                 .getMessage();
     }
 
-    boolean toConsole(HttpClient http, Console console, String id, String row, String caller) throws Exception {
+    boolean toConsole(String id, String row, String caller) throws Exception {
         String[] words = row.split(" ", 2);
         String body = switch (row) {
             case "POST /jobs", "POST /job-check" -> graphFile("posted-" + caller, 1);
@@ -241,12 +238,7 @@ final class JobRequests {
             default -> "";
         };
         String path = words[1].replace("{id}", id).replace("{name}", "by-" + caller);
-        HttpResponse<String> answer = http.send(
-                HttpRequest.newBuilder(console.address().resolve("api/v1" + path))
-                        .header("Authorization", "Bearer token-of-" + caller)
-                        .method(words[0], HttpRequest.BodyPublishers.ofString(body))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> answer = cluster.ask(caller, words[0], path, body);
         assertTrue(
                 Set.of(200, 403, 404).contains(answer.statusCode()),
                 () -> row + " by " + caller + ": " + answer.body());
