@@ -73,9 +73,11 @@ class FailedAttemptsTest extends WithWorkers {
             var _ = own.submit("note", repeatable("note"));
         } else if (by.equals("message")) {
             var _ = take("drain");
-        } else if (by.equals("steps") || own.patched("ticket")) {
+        } else {
             step("alert");
-            step("ticket");
+            if (by.equals("steps") || own.patched("ticket")) {
+                step("ticket");
+            }
         }
     }
 

@@ -48,18 +48,27 @@ class EditedCodeModelTest {
         run(500, TestDatabase::postgres);
     }
 
+    /// Both retry from the top: one after a rollback of a marker, and one after a step before a checkpoint was removed.
+    @Test
+    void rareSeeds() throws Exception {
+        run(LongStream.of(232, 2609), TestDatabase.sqlite(folder.resolve("calls.db")));
+    }
+
     private static void run(int fullSize, Callable<TestDatabase> databases) throws Exception {
         long end = Trial.SEED + Integer.getInteger("hypha.test.seeds", Trial.size(SEEDS, fullSize));
         for (long first = Trial.SEED; first < end; first += SEEDS) {
-            Map<Long, EditedAccount> accounts = new TreeMap<>();
-            LongStream.range(first, first + SEEDS).forEach(each -> accounts.put(each, new EditedAccount(each)));
-            TestDatabase database = databases.call();
-            for (int round = 0; round < ROUNDS; round++) {
-                if (round > 0) {
-                    accounts.values().forEach(round < ROUNDS - 1 ? EditedAccount::edit : EditedAccount::rollBack);
-                }
-                runRelease(database, accounts, round);
+            run(LongStream.range(first, first + SEEDS), databases.call());
+        }
+    }
+
+    private static void run(LongStream seeds, TestDatabase database) throws Exception {
+        Map<Long, EditedAccount> accounts = new TreeMap<>();
+        seeds.forEach(each -> accounts.put(each, new EditedAccount(each)));
+        for (int round = 0; round < ROUNDS; round++) {
+            if (round > 0) {
+                accounts.values().forEach(round < ROUNDS - 1 ? EditedAccount::edit : EditedAccount::rollBack);
             }
+            runRelease(database, accounts, round);
         }
     }
 

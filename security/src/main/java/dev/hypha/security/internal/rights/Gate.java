@@ -65,7 +65,7 @@ public final class Gate {
             }
         }
         // a program without a policy that changes its own work has nobody to account to
-        if (action.kind() != Action.Kind.READ && (!callers.isEmpty() || authorizer != Authorizer.ALLOW_ALL)) {
+        if (action.kind() != Action.Kind.READ && (!callers.isEmpty() || !authorizer.equals(Authorizer.ALLOW_ALL))) {
             log.allowed(ownerOf(callers).chain(), action);
         }
         return Optional.empty();

@@ -342,8 +342,15 @@ final class HistoryCursor {
         if (stored.isEmpty() || checkpoints.isEmpty() || (skipsHistory() && restored.isEmpty())) {
             return false;
         }
+        // A step that the code has dropped stays ahead, so only the last checkpoint shows that the run is beyond it.
+        Optional<History.Entry> passed = run.checkpointHash()
+                .map(History.Operation::checkpoint)
+                .map(checkpoints::get)
+                .filter(HistoryCursor::hasPosition);
         Predicate<History.Entry> isBetween = entry -> entry.precedes(stored.get())
-                && Stream.concat(restored.stream(), reached.stream()).allMatch(each -> each.precedes(entry));
+                && Stream.of(restored, reached, passed)
+                        .flatMap(Optional::stream)
+                        .allMatch(each -> each.precedes(entry));
         return ahead.values().stream()
                         .takeWhile(each -> each.precedes(stored.get()))
                         .anyMatch(each -> !each.operation().isMarker() && isBetween.test(each))

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// Without `durable.strict-replay`, the last row spares the step at which the workflow stands. Nothing is built on it
 /// yet, and the history cannot show whether the code has dropped it or put it off until the next run.
 ///
-/// An entry that only failed attempts have made never blocks, because unchanged code may take another way after them.
+/// An entry that only failed attempts have made does not block, because unchanged code may take another way after them.
+/// A marker does: after a rollback and a retry, both of its branches would run.
 ///
 /// Other steps and messages that it owes at its end get a warning. The checks return why the run must be blocked.
 final class ReplayCheck {
@@ -83,7 +84,7 @@ final class ReplayCheck {
             } else {
                 named = Optional.of(each);
             }
-            if (each.isMarker() && !ofFailedAttempts.contains(each)) {
+            if (each.isMarker()) {
                 owedMarkers.add(each);
             }
         }
