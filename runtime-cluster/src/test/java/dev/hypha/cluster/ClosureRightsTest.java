@@ -45,7 +45,7 @@ class ClosureRightsTest {
         return 0;
     }
 
-    /// @return whether a call of `add` has run
+    /// Returns whether a call of `add` has run.
     @DistributedFunction
     static boolean adds(Style style) throws InterruptedException, ExecutionException {
         DistributedRuntime runtime = TaskContext.current().runtime();
