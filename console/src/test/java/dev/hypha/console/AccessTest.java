@@ -190,7 +190,8 @@ class AccessTest {
         String lines = log.toString(UTF_8);
         assertTrue(lines.contains(user("viewer") + " at 127.0.0.1: POST /api/v1/" + task + "/cancel: 403"), lines);
         assertTrue(lines.contains(user("operator") + " at 127.0.0.1: POST /api/v1/" + task + "/cancel: 200"), lines);
-        assertFalse(lines.contains(user("console")) || lines.contains("token-of"), lines);
+        assertTrue(lines.contains(user("operator") + " (through " + user("console") + ") asks to cancel"), lines);
+        assertFalse(lines.contains(user("console") + " at ") || lines.contains("token-of"), lines);
         assertEquals(
                 "cancelled",
                 as("web").awaitState(task, "ended").ok().get("outcome").asText());

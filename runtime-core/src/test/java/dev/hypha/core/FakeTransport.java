@@ -146,12 +146,13 @@ public final class FakeTransport implements Transport {
         try {
             far.handler = there.handlers.create(far);
             near.handler = handlers.create(near);
+            // Before any frame travels: a test that has seen one must be able to cut the connection.
+            sides.add(near);
+            there.transport.sides.add(far);
+            network.dialled.add(near);
         } finally {
             handled.complete(null);
         }
-        sides.add(near);
-        there.transport.sides.add(far);
-        network.dialled.add(near);
         return near;
     }
 

@@ -96,7 +96,10 @@ class SecondTryTest extends WithWorkers {
         awaitRest(Names.stepId(1, "b"), WAIT);
         durable.operator().resume("test.once");
         assertEquals("create done", join("both"));
-        assertEquals(List.of("both", "a", "b", "drop a", "create"), scripts.starts());
+        List<String> workflows = List.of("both", "a", "b"); // these start again whenever they were unloaded
+        assertEquals(
+                List.of("drop a", "create"),
+                scripts.starts().stream().filter(it -> !workflows.contains(it)).toList());
     }
 
     @Test
