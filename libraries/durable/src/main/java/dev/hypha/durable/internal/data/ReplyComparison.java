@@ -3,6 +3,7 @@ package dev.hypha.durable.internal.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 
 /// How the answer that today's code gives to a message compares with the stored one.
 public enum ReplyComparison {
@@ -33,7 +34,7 @@ public enum ReplyComparison {
         return switch (node.getNodeType()) {
             case NUMBER -> node.decimalValue().stripTrailingZeros();
             case ARRAY ->
-                new Elements(node.valueStream()
+                new Elements(StreamSupport.stream(node.spliterator(), false)
                         .collect(Collectors.groupingBy(ReplyComparison::contentOf, Collectors.counting())));
             case OBJECT ->
                 node.properties().stream()

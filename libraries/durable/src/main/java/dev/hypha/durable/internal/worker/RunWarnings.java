@@ -38,7 +38,7 @@ final class RunWarnings {
     }
 
     private void warnOfReplay(String pattern, Object... values) {
-        replayWarnings.accept(MessageFormatter.basicArrayFormat(pattern, values));
+        replayWarnings.accept(MessageFormatter.arrayFormat(pattern, values).getMessage());
     }
 
     /// Called by the function's thread before it waits.
