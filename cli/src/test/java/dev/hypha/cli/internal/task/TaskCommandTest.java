@@ -204,8 +204,8 @@ class TaskCommandTest {
         assertEquals(1, other.code(), other::toString);
         assertTrue(
                 other.err()
-                        .contains("spiffe://shop/client/operator may not cancel calls of dev.hypha.cli.Shop.count, no"
-                                + " rule allows it"),
+                        .contains("spiffe://shop/client/operator may not cancel calls of dev.hypha.cli.Shop.count"
+                                + " (work of spiffe://shop/client/web), no rule allows it"),
                 other.err());
 
         Said done = cluster.as("operator", "task", "cancel", id);
