@@ -51,7 +51,7 @@ public record JobRecord(
         return new JobRecord(id, plan, state, attempt, attemptsBefore, submitted, end, other);
     }
 
-    /// Gives up the current driver, which is told to stop when it next reports.
+    /// Gives up the current driver, whose next report gets the order to stop.
     JobRecord withoutDriver() {
         return new JobRecord(id, plan, state, attempt + 1, attemptsBefore + 1, submitted, end, owner);
     }
