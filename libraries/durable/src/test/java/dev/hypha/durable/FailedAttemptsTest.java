@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +114,39 @@ class FailedAttemptsTest extends WithWorkers {
             durable.operator().retry("id");
         }
         assertEquals("state 1 done", join("id"));
+    }
+
+    /// Retries the call, and runs none.
+    static final class Released {
+        private Released() {}
+
+        public static void main(String[] keys) throws InterruptedException {
+            ReleasedJvm.work(
+                    Stream.concat(Stream.of(keys), Stream.of("durable.concurrency=0"))
+                            .toArray(String[]::new),
+                    new Scripts(),
+                    durable -> List.of("request", "steps", "message").forEach(durable.operator()::retry));
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void aRetryByTheFifthReleaseBeginsAnAttemptToo() throws Exception {
+        start();
+        List<String> ids = List.of("request", "steps", "message");
+        for (String id : ids) {
+            AtomicBoolean isBroken = new AtomicBoolean(true);
+            var _ = submitParent(id, () -> order(id, isBroken));
+            durable.send(id, "book", "a", 1);
+            durable.send(id, "book", "b", 2);
+            awaitState(id, CallState.FAILED);
+        }
+        try (ChildJvm released = ReleasedJvm.start("21c5e9d", Released.class, database)) {
+            for (String id : ids) {
+                assertEquals("state 1 done", join(id));
+            }
+            released.terminateAndWait();
+        }
     }
 
     @Test

@@ -30,11 +30,14 @@ public final class FailedAttempts {
     /// The operations that an attempt has not repeated yet. A run must ask before it adds an entry.
     public Set<History.Operation> unrepeated(RunId run, int attempt) {
         String number = String.valueOf(attempt);
-        List<String> noted = database.read(
-                sql -> sql.texts("SELECT value FROM $waits WHERE seq = ? AND kind = 'attempt'", run.seq()));
+        // Earlier releases do not note a retry. But only after one does the first run of a row find a history.
+        List<String> noted = database.read(sql -> sql.texts("""
+                SELECT value FROM $waits WHERE seq = ? AND kind = 'attempt'
+                UNION ALL SELECT '0' FROM $queue WHERE seq = ? AND runs = 1 AND steps = 1
+                """, run.seq(), run.seq()));
         if (noted.isEmpty() && attempt == 1) {
             return Set.of();
-        } else if (!noted.contains(number)) {
+        } else if (!noted.equals(List.of(number))) {
             list(run, number);
         }
         return database
