@@ -39,8 +39,9 @@ public final class SharedClasses {
 
     private final List<Path> jars;
     private final Path archive;
-    private final List<Path> lists = new ArrayList<>();
+    private final String listPrefix = UUID.randomUUID() + "-";
     private final Instant begun = Instant.now();
+    private int launches;
     private boolean tried;
 
     private SharedClasses(List<Path> jars) throws IOException {
@@ -107,7 +108,7 @@ public final class SharedClasses {
     }
 
     private List<String> nextOptions() throws IOException {
-        if (!tried && lists.size() >= LAUNCHES_WITHOUT && Instant.now().isAfter(begun.plus(LEARNING))) {
+        if (!tried && launches >= LAUNCHES_WITHOUT && Instant.now().isAfter(begun.plus(LEARNING))) {
             try (FileChannel _ = locked()) {
                 if (!Files.exists(archive)) {
                     dump();
@@ -119,8 +120,12 @@ public final class SharedClasses {
             // The JVM's remarks on the archive must not mix with the output that tests read.
             return List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off,aot*=off");
         }
-        lists.add(temporary(".loaded"));
-        return List.of("-XX:DumpLoadedClassList=" + lists.getLast());
+        if (tried) {
+            return List.of();
+        }
+        launches++;
+        // A JVM may pass its options on to others, which must not write into its list.
+        return List.of("-XX:DumpLoadedClassList=" + Path.of(FOLDER, listPrefix + "%p.loaded"));
     }
 
     /// Keeps other forks from making the same archive, until the channel is closed.
@@ -134,7 +139,8 @@ public final class SharedClasses {
     private void dump() throws IOException {
         tried = true;
         Set<String> classes = new LinkedHashSet<>();
-        for (Path list : lists) {
+        for (Path list : lists()) {
+            list.toFile().deleteOnExit();
             String lines = Files.readString(list); // the last one may be half written
             // Each list numbers its classes, which only matters for those of other class loaders.
             lines.substring(0, lines.lastIndexOf('\n') + 1)
@@ -156,6 +162,13 @@ public final class SharedClasses {
                 .start();
         if (dump.onExit().join().exitValue() == 0) {
             Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    private List<Path> lists() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of(FOLDER))) {
+            return files.filter(each -> each.getFileName().toString().startsWith(listPrefix))
+                    .toList();
         }
     }
 
