@@ -13,11 +13,15 @@ import dev.hypha.security.authority.CaDirectory;
 import dev.hypha.security.authority.CertificateAuthority;
 import dev.hypha.security.authority.CertificateSpec;
 import dev.hypha.security.pem.Passphrase;
+import dev.hypha.security.policy.PolicyAuthorizer;
 import dev.hypha.security.tls.CredentialSource;
 import dev.hypha.security.tls.MutualTls;
 import dev.hypha.security.tls.TlsCredentials;
 import dev.hypha.security.tls.TlsEngines;
 import dev.hypha.security.tls.TlsOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,15 +34,25 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Variants: none is TCP, `uds` a Unix socket, `inline` TCP with functions that run on the event loop, `uds-inline`
 /// both, `tls` TCP with mutual TLS by the fastest available implementation, `tls-jdk` by the JDK's. `grace` and
-/// `tls-grace` have a reconnect grace.
+/// `tls-grace` have a reconnect grace, and `tls-policy` a policy for two teams.
 public final class PeersPlugin implements CallSystem {
     private static final List<String> VARIANTS =
-            List.of("", "uds", "inline", "uds-inline", "tls", "tls-jdk", "grace", "tls-grace");
+            List.of("", "uds", "inline", "uds-inline", "tls", "tls-jdk", "grace", "tls-grace", "tls-policy");
+
+    private static final String POLICY = """
+            version: 2
+            rules:
+              - {name: other-team, effect: allow, principals: ["spiffe://bench/client/*"], functions: ["shop.*"]}
+              - {name: no-refunds, effect: deny, principals: ["spiffe://bench/node/client"], functions: ["shop.Bank.*"]}
+              - {name: signals, effect: allow, principals: ["*"], functions: ["*"], signals: ["*"], owners: [self]}
+              - {name: calls, effect: allow, principals: ["spiffe://bench/node/client"], functions: ["dev.hypha.bench.*"]}
+            """;
 
     private final boolean unix;
     private final boolean inline;
     private final boolean tls;
     private final boolean grace;
+    private final boolean hasPolicy;
     private final TlsEngines engines;
     private @Nullable DistributedRuntime runtime;
 
@@ -53,6 +67,7 @@ public final class PeersPlugin implements CallSystem {
         inline = variant.endsWith("inline");
         tls = variant.startsWith("tls");
         grace = variant.endsWith("grace");
+        hasPolicy = variant.endsWith("policy");
         engines = variant.equals("tls-jdk") ? TlsEngines.jdk() : TlsEngines.best();
     }
 
@@ -66,7 +81,16 @@ public final class PeersPlugin implements CallSystem {
     /// @param directory the directory for its files
     @Override
     public void serve(int port, Path directory) {
-        runtime = builder("server", directory).listen(endpoint(port, directory)).start();
+        ClusterRuntimeBuilder builder = builder("server", directory).listen(endpoint(port, directory));
+        runtime = (hasPolicy ? builder.policy(policyIn(directory), PolicyAuthorizer.Mode.ENFORCE) : builder).start();
+    }
+
+    private static Path policyIn(Path directory) {
+        try {
+            return Files.writeString(directory.resolve("out/policy.yaml"), POLICY);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Starts the node that makes the calls.
