@@ -1,10 +1,12 @@
 package dev.hypha.durable;
 
 import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static java.time.Duration.ofDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
+import dev.hypha.durable.Scripts.Position;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,6 +71,108 @@ class FailedAttemptsTest extends WithWorkers {
         release(() -> account("entry ", failingTurn));
         awaitReason("id", "goes on without the message 'a' of 'book'");
         assertEquals(Optional.of(300), durable.query("id", "sum", Integer.class));
+    }
+
+    private static String months(int count, boolean takesMessages) throws InterruptedException {
+        step("open " + TaskContext.current().attempt());
+        failFirstAttempt();
+        for (int i = 0; i < count; i++) {
+            String _ = takesMessages ? "" + take("booking " + i) : step("bill " + i);
+        }
+        return count == 1 ? Durable.current().continueAsNew(repeatable("next")) : signal("go");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, without the message 'b' of 'book'", "false, before the step 'bill 1'"})
+    void aShorterLoopIsBlockedAfterAnAttemptHasTakenAnotherWay(boolean takesMessages, String reason) throws Exception {
+        start();
+        submitRetrying(() -> months(2, takesMessages));
+        durable.send("id", "book", "a", 100);
+        durable.send("id", "book", "b", 20);
+        awaitRest("id", "'go'");
+
+        release(() -> months(1, takesMessages));
+        awaitReason("id", reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAttemptFromACheckpointMayLeaveOutAMarkerUnlessReplaysAreStrict(boolean isStrict) throws Exception {
+        settings = given -> isStrict ? given.strictReplay() : given;
+        start();
+        failAlways("fast");
+        submitRetrying(() -> {
+            TaskContext context = TaskContext.current();
+            if (context.restored(Position.class).isEmpty()) {
+                step("prepare");
+                context.checkpoint(new Position(1));
+            }
+            return step(context.attempt() == 1 && Durable.current().patched("fast") ? "fast" : "fallback");
+        });
+        if (isStrict) {
+            awaitReason("id", "Deploy code that has the marker");
+        } else {
+            assertEquals("fallback done", join("id"));
+        }
+    }
+
+    private static String alerting(boolean asksFirst, AtomicBoolean isBroken) throws InterruptedException {
+        step("reserve");
+        if (asksFirst) {
+            var _ = Durable.current().patched("alert");
+        }
+        if (isBroken.getAndSet(false) && Durable.current().patched("alert")) {
+            step("alert");
+            throw new IllegalStateException("broken");
+        }
+        return step("ship");
+    }
+
+    /// The history is that of a rollback, after which both branches would run.
+    @Test
+    void aRetryFromTheTopMustAskForTheMarkerOfTheFailedBranch() throws Exception {
+        start();
+        AtomicBoolean isBroken = new AtomicBoolean(true);
+        submitRetrying(() -> alerting(false, isBroken));
+        awaitReason("id", "the new branch of the marker 'alert'");
+
+        release(() -> alerting(true, isBroken));
+        assertEquals("ship done", join("id"));
+    }
+
+    private static String payments(boolean isEdited) throws InterruptedException {
+        for (int i = TaskContext.current()
+                                .restored(Position.class)
+                                .map(Position::done)
+                                .orElse(0)
+                        % 100;
+                i < 3;
+                i++) {
+            if (i == 2) {
+                signal("go");
+            }
+            step((isEdited && Durable.current().patched("v2") ? "new pay " : "pay ") + i);
+            TaskContext.current().checkpoint(new Position(i + (isEdited ? 101 : 1)));
+        }
+        return step("end");
+    }
+
+    @Test
+    void otherCheckpointsDoNotMoveAMarkerInASecondRetry() throws Exception {
+        start();
+        failAlways("end");
+        var _ = submitParent("id", () -> payments(false));
+        awaitRest("id", "'go'");
+        release(() -> payments(true));
+        durable.signal("id", "go", "");
+        for (int i = 0; i < 2; i++) {
+            awaitState("id", CallState.FAILED);
+            durable.operator().retry("id");
+        }
+        awaitState("id", CallState.FAILED);
+        assertEquals(
+                List.of("pay 0", "pay 1", "new pay 2"),
+                scripts.starts().stream().filter(each -> each.contains("pay")).toList());
     }
 
     private static void handleFailure(String by) throws InterruptedException {
@@ -147,6 +251,47 @@ class FailedAttemptsTest extends WithWorkers {
             }
             released.terminateAndWait();
         }
+    }
+
+    /// Fails once after two steps, and then waits.
+    static final class ReleasedWorker {
+        private ReleasedWorker() {}
+
+        public static void main(String[] keys) throws InterruptedException {
+            Scripts scripts = new Scripts();
+            AtomicBoolean isBroken = new AtomicBoolean(true);
+            scripts.define("id", () -> order(isBroken));
+            ReleasedJvm.work(keys, scripts, _ -> {});
+        }
+
+        static String order(AtomicBoolean isBroken) throws InterruptedException {
+            Durable own = Durable.current();
+            if (isBroken.getAndSet(false)) {
+                own.step("alert", repeatable("alert")).join();
+                own.step("ticket", repeatable("ticket")).join();
+                throw new IllegalStateException("broken");
+            }
+            own.step("ship", repeatable("ship")).join();
+            return own.continueAsNew(
+                    repeatable(own.await("go", String.class, ofDays(9)).orElseThrow()));
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void whatTheFifthReleaseHasRetriedAndRunGoesOn() throws Exception {
+        try (ChildJvm released = ReleasedJvm.start("21c5e9d", ReleasedWorker.class, database)) {
+            start(0, _ -> {});
+            var _ = durable.submit("id", repeatable("id"));
+            awaitState("id", CallState.FAILED);
+            durable.operator().retry("id");
+            awaitReason("id", "'go'");
+            released.terminateAndWait();
+        }
+        database.sql("DELETE FROM $waits WHERE kind = 'attempt'"); // as that release would have retried it
+        release(() -> ReleasedWorker.order(new AtomicBoolean()));
+        durable.signal("id", "go", "next");
+        assertEquals("next done", join("id"));
     }
 
     @Test

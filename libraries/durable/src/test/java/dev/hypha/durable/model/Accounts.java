@@ -61,7 +61,15 @@ public final class Accounts {
                 durable.step("log " + i, AccountsCalls.effect(seed, "log " + next.key()))
                         .join();
             }
-            account.finished(next.key());
+            try {
+                account.finished(next.key());
+            } catch (IllegalStateException e) {
+                if (account.alertsOfFailures) {
+                    durable.step("alert " + i, AccountsCalls.effect(seed, "alert " + next.key()))
+                            .join();
+                }
+                throw e;
+            }
         }
         return durable.continueAsNew(AccountsCalls.account(seed, balance));
     }

@@ -27,6 +27,9 @@ final class EditedAccount {
     final boolean hasCheckpoints;
     final boolean asksAtTop;
 
+    /// Whether a failed attempt runs a step that the next one does not.
+    final boolean alertsOfFailures;
+
     private final long number;
     private final SplittableRandom random;
     private final boolean hasRetryPolicy;
@@ -52,6 +55,7 @@ final class EditedAccount {
         this.random = new SplittableRandom(number);
         this.hasCheckpoints = random.nextInt(3) == 0;
         this.asksAtTop = !hasCheckpoints && random.nextBoolean();
+        this.alertsOfFailures = number % 3 == 0;
         this.hasRetryPolicy = random.nextBoolean();
         this.fitting = new Code(random.nextInt(3, 8), 0, random.nextInt(3) == 0, random.nextInt(3) == 0);
         releases.add(fitting);
@@ -187,7 +191,8 @@ final class EditedAccount {
     @Override
     public synchronized String toString() {
         return "seed " + number + (hasCheckpoints ? " with checkpoints" : "")
-                + (asksAtTop ? " with an early marker" : "") + (hasRetryPolicy ? " with retries" : "") + ": " + releases
+                + (asksAtTop ? " with an early marker" : "") + (hasRetryPolicy ? " with retries" : "")
+                + (alertsOfFailures ? " with alerts" : "") + ": " + releases
                 + " for " + amounts + " has " + effects;
     }
 }

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 ///
 /// The first run of a later attempt lists all entries as `unrepeated`, and notes its number in the row `attempt`. Runs
 /// remove from the list what they repeat. Earlier releases do neither, so their work in a later attempt is listed too.
+/// Nor do they note a retry, which therefore has to be inferred.
 public final class FailedAttempts {
     private final Database database;
     private final History history;
@@ -27,18 +28,50 @@ public final class FailedAttempts {
                 """, seq);
     }
 
+    /// Precedes an addition among older entries, which would otherwise look like the retry of an earlier release.
+    static void noteAttempt(Sql sql, RunId run) throws SQLException {
+        sql.update("""
+                INSERT INTO $waits (seq, kind, name, value) SELECT seq, 'attempt', '', CAST(attempt AS text) FROM $queue
+                WHERE {run} ON CONFLICT DO NOTHING
+                """, run.seq(), run.token());
+    }
+
+    /// What may be a failed branch, if an earlier release has retried the workflow and run it again. That run has put
+    /// its own work aside. The messages of the branch are not among these, as changed code leaves the same trace.
+    public static List<History.Operation> perhapsLeft(List<History.Entry> entries) {
+        return entries.reversed().stream()
+                .filter(History.Entry::isAdded)
+                .findFirst()
+                .map(newest -> entries.stream()
+                        .filter(each -> each.isAdded() || (each.operation().startsWork() && each.precedes(newest)))
+                        .map(History.Entry::operation)
+                        .toList())
+                .orElse(List.of());
+    }
+
     /// The operations that an attempt has not repeated yet. A run must ask before it adds an entry.
-    public Set<History.Operation> unrepeated(RunId run, int attempt) {
+    ///
+    /// @param perhapsLeft what counts as failed if no attempt is noted
+    public Set<History.Operation> unrepeated(RunId run, int attempt, List<History.Operation> perhapsLeft) {
         String number = String.valueOf(attempt);
-        // Earlier releases do not note a retry. But only after one does the first run of a row find a history.
+        // Only after a retry does the first run of a row find a history.
         List<String> noted = database.read(sql -> sql.texts("""
                 SELECT value FROM $waits WHERE seq = ? AND kind = 'attempt'
                 UNION ALL SELECT '0' FROM $queue WHERE seq = ? AND runs = 1 AND steps = 1
                 """, run.seq(), run.seq()));
         if (noted.isEmpty() && attempt == 1) {
-            return Set.of();
+            if (perhapsLeft.isEmpty()) {
+                return Set.of();
+            }
+            list(run, number, perhapsLeft);
         } else if (!noted.equals(List.of(number))) {
-            list(run, number);
+            list(
+                    run,
+                    number,
+                    history.of(run.seq()).stream()
+                            .filter(each -> !each.isAside() || each.isAdded())
+                            .map(History.Entry::operation)
+                            .toList());
         }
         return database
                 .read(sql -> sql.texts("SELECT name FROM $waits WHERE seq = ? AND kind = 'unrepeated'", run.seq()))
@@ -47,11 +80,8 @@ public final class FailedAttempts {
                 .collect(Collectors.toSet());
     }
 
-    private void list(RunId run, String attempt) {
-        Object names = names(history.of(run.seq()).stream()
-                .filter(each -> !each.isAside())
-                .map(History.Entry::operation)
-                .toList());
+    private void list(RunId run, String attempt, List<History.Operation> operations) {
+        Object names = names(operations);
         var _ = database.single(sql -> sql.update("""
                 INSERT INTO $waits (seq, kind, name, value) SELECT seq, 'attempt', '', ? FROM $queue WHERE {run}
                 UNION ALL SELECT seq, 'unrepeated', given.value, '' FROM $queue, {texts} WHERE {run}

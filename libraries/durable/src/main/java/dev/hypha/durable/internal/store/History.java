@@ -71,9 +71,15 @@ public final class History {
             return new Operation("unpatched", marker);
         }
 
-        /// Says that code without a marker has added to the history behind it. Its entry is aside.
+        /// Says where code without a marker has last begun to add to the history behind it. Its entry is aside, and
+        /// may lack a position.
         public static Operation unasked(String marker) {
             return new Operation("unasked", marker);
+        }
+
+        /// Says where code with the marker has last taken over from such code. Its entry is aside.
+        public static Operation reasked(String marker) {
+            return new Operation("reasked", marker);
         }
 
         /// Says that an operation has followed a checkpoint. Its entry is aside, and may lack a position.
@@ -106,6 +112,10 @@ public final class History {
             return kind.equals("step") || isRequest();
         }
 
+        boolean isWorkOrWait() {
+            return startsWork() || isWait();
+        }
+
         String stored() {
             return kind + " " + name;
         }
@@ -129,6 +139,11 @@ public final class History {
     ///     among older entries, or a retry has left its branch
     public record Entry(
             Operation operation, OptionalLong position, OptionalLong time, boolean isDerived, boolean isAside) {
+        /// Whether it is work or a wait that is aside.
+        public boolean isAdded() {
+            return isAside && position.isPresent() && operation.isWorkOrWait();
+        }
+
         /// Whether this one is certainly the older of two entries.
         public boolean precedes(Entry other) {
             return (position.isPresent() && other.position.isPresent())
@@ -244,11 +259,28 @@ public final class History {
         return database.run(Database.Mode.BRIEF_SINGLE, true, sql -> insert(sql, run, operation, isAside));
     }
 
+    /// Adds an entry that is aside, or moves it to the end.
+    ///
+    /// @return false if this is not the current run
+    public boolean renew(RunId run, Operation operation) {
+        return database.briefly(sql -> {
+            sql.update(
+                    "DELETE FROM $waits WHERE seq = (SELECT seq FROM $queue WHERE {run}) AND kind = 'history' AND name = ?",
+                    run.seq(),
+                    run.token(),
+                    operation.stored());
+            return insert(sql, run, operation, true);
+        });
+    }
+
     static void append(Sql sql, RunId run, Operation operation) throws SQLException {
         var _ = insert(sql, run, operation, false);
     }
 
     private static boolean insert(Sql sql, RunId run, Operation operation, boolean isAside) throws SQLException {
+        if (isAside && operation.isWorkOrWait()) {
+            FailedAttempts.noteAttempt(sql, run);
+        }
         int current = sql.update("""
                 INSERT INTO $waits (seq, kind, name, expires, value, state)
                 SELECT seq, 'history', ?, {next token}, CAST({now} AS text), ? FROM $queue WHERE {run}

@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.durable.internal.data.Answer;
 import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.store.FailedAttempts;
 import dev.hypha.durable.internal.store.History;
 import dev.hypha.durable.internal.store.Transaction;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ final class HistoryCursor {
     /// All markers that have a place in the order, also those at the end.
     private final Map<History.Operation, History.Entry> storedMarkers = new HashMap<>();
 
+    private List<History.Operation> perhapsLeft = List.of();
     private Optional<History.Entry> reached = Optional.empty();
     private Optional<History.Operation> reachedBeforeLoading = Optional.empty();
     private final Map<String, Boolean> markers = new HashMap<>();
@@ -53,7 +55,7 @@ final class HistoryCursor {
     private boolean isAtEnd;
     private boolean hasAdded;
     private boolean hasOwnEntries;
-    private boolean hasNotedUnasked;
+    private boolean hasNotedMarkers;
 
     /// A call without steps and waits asks everything anew in each attempt, so its history may have lost its requests.
     private boolean asksAnew;
@@ -87,7 +89,6 @@ final class HistoryCursor {
             return;
         }
         long seq = run.runId().seq();
-        check.excuse(read(joined, history -> history.failedAttempts().unrepeated(run.runId(), run.attempt())));
         Optional<History.Operation> checkpoint = run.restoredCheckpoint();
         if (checkpoint.isEmpty()) {
             load(joined);
@@ -96,6 +97,9 @@ final class HistoryCursor {
             load(joined);
             check.owe(read(joined, history -> history.after(seq, checkpoint.get())));
         }
+        check.excuse(
+                read(joined, history -> history.failedAttempts().unrepeated(run.runId(), run.attempt(), perhapsLeft)));
+        perhapsLeft = List.of();
         isPrepared = true;
     }
 
@@ -113,6 +117,7 @@ final class HistoryCursor {
                 read(joined, history -> history.of(run.runId().seq()));
         if (!skipsHistory()) {
             check.owe(entries);
+            perhapsLeft = FailedAttempts.perhapsLeft(entries);
         }
         asksAnew = entries.stream()
                 .map(History.Entry::operation)
@@ -261,12 +266,11 @@ final class HistoryCursor {
             setAside(untimed);
             untimed.clear();
         }
-        if (!hasNotedUnasked) {
-            setAside(check.owedMarkers().stream()
-                    .map(each -> History.Operation.unasked(each.name()))
-                    .filter(each -> !aside.contains(each))
-                    .toList());
-            hasNotedUnasked = true;
+        if (!hasNotedMarkers) {
+            for (History.Operation note : check.markers().dueNotes()) {
+                parent.change(store -> store.history().renew(run.runId(), note));
+            }
+            hasNotedMarkers = true;
         }
         if (!operation.isCompensation() && aside.remove(History.Operation.CARRIED)) {
             parent.change(store -> {
@@ -314,7 +318,7 @@ final class HistoryCursor {
             boolean isPatched = decide(marker, subject);
             markers.put(name, isPatched);
             if (aside.contains(History.Operation.unasked(name))) {
-                check.doubts(marker);
+                check.markers().doubt(marker);
             } else if (isPatched) {
                 check.made(marker);
             }
@@ -343,10 +347,11 @@ final class HistoryCursor {
             return false;
         }
         // A step that the code has dropped stays ahead, so only the last checkpoint shows that the run is beyond it.
+        // One behind the marker shows nothing: a retry of code with other checkpoints stores them all there.
         Optional<History.Entry> passed = run.checkpointHash()
                 .map(History.Operation::checkpoint)
                 .map(checkpoints::get)
-                .filter(HistoryCursor::hasPosition);
+                .filter(each -> hasPosition(each) && each.precedes(stored.get()));
         Predicate<History.Entry> isBetween = entry -> entry.precedes(stored.get())
                 && Stream.of(restored, reached, passed)
                         .flatMap(Optional::stream)

@@ -31,14 +31,17 @@ import org.jspecify.annotations.Nullable;
 /// yet, and the history cannot show whether the code has dropped it or put it off until the next run.
 ///
 /// An entry that only failed attempts have made does not block, because unchanged code may take another way after them.
-/// A marker does: after a rollback and a retry, both of its branches would run.
+/// A marker does: after a rollback and a retry, both of its branches would run. But a later attempt that begins at a
+/// checkpoint may leave it out, unless replays are strict.
+///
+/// Work and waits that were added among older entries are owed too. Their positions say nothing about the order of the
+/// code, except behind what a failed attempt has left: there they are the way that the current attempt has taken.
 ///
 /// Other steps and messages that it owes at its end get a warning. The checks return why the run must be blocked.
 final class ReplayCheck {
     private final Run run;
     private final Map<History.Operation, History.Entry> owed = new LinkedHashMap<>();
-    private final Set<History.Operation> owedMarkers = new HashSet<>();
-    private final Set<History.Operation> doubtedMarkers = new HashSet<>();
+    private final OwedMarkers markers = new OwedMarkers();
     private final Set<History.Operation> madeBeforeLoading = new LinkedHashSet<>();
 
     private final Set<History.Operation> ofFailedAttempts = new HashSet<>();
@@ -51,6 +54,7 @@ final class ReplayCheck {
     private final Set<String> topics = new HashSet<>();
 
     private Optional<History.Entry> furthest = Optional.empty();
+    private Optional<History.Entry> furthestAdded = Optional.empty();
     private @Nullable Map<History.Operation, History.Received> received;
     private boolean isLoaded;
 
@@ -58,7 +62,7 @@ final class ReplayCheck {
         this.run = run;
     }
 
-    /// Precedes [#owe] with the operations that only failed attempts have made.
+    /// Precedes the first operation of the run with those that only failed attempts have made.
     void excuse(Set<History.Operation> operations) {
         ofFailedAttempts.addAll(operations);
     }
@@ -76,7 +80,10 @@ final class ReplayCheck {
 
     /// Gives the check the entries that the run is to repeat, the oldest first.
     void owe(List<History.Entry> entries) {
-        entries.stream().filter(each -> !each.isAside()).forEach(each -> owed.put(each.operation(), each));
+        boolean isFromTop = run.restoredCheckpoint().isEmpty(); // an addition may belong before the checkpoint
+        entries.stream()
+                .filter(each -> !each.isAside() || (isFromTop && each.isAdded()))
+                .forEach(each -> owed.put(each.operation(), each));
         Optional<History.Operation> named = Optional.empty();
         for (History.Operation each : owed.keySet()) {
             if (each.isRequest()) {
@@ -84,10 +91,8 @@ final class ReplayCheck {
             } else {
                 named = Optional.of(each);
             }
-            if (each.isMarker()) {
-                owedMarkers.add(each);
-            }
         }
+        entries.forEach(markers::read);
         isLoaded = true;
         madeBeforeLoading.forEach(this::made);
         madeBeforeLoading.clear();
@@ -103,46 +108,53 @@ final class ReplayCheck {
             return;
         }
         Optional<History.Entry> entry = Optional.ofNullable(owed.remove(operation));
-        owedMarkers.remove(operation);
-        if (entry.filter(this::isBeyond).isPresent()) {
+        markers.made(operation);
+        if (entry.filter(it -> it.isAside() && follows(it, furthestAdded)).isPresent()) {
+            furthestAdded = entry;
+        } else if (entry.filter(it -> !it.isAside() && follows(it, furthest)).isPresent()) {
             furthest = entry;
         }
     }
 
-    private boolean isBeyond(History.Entry entry) {
-        return furthest.map(it -> it.precedes(entry)).orElse(true);
+    private static boolean follows(History.Entry entry, Optional<History.Entry> other) {
+        return other.map(it -> it.precedes(entry)).orElse(true);
     }
 
     private Stream<History.Entry> owedBeyond() {
-        return owed.values().stream().filter(each -> !each.operation().isMarker() && isBeyond(each));
+        return owed.values().stream().filter(each -> !each.operation().isMarker() && follows(each, furthest));
     }
 
-    /// The markers that the run has not asked for.
-    Set<History.Operation> owedMarkers() {
-        return Set.copyOf(owedMarkers);
-    }
-
-    /// Notes that the run has asked for a marker behind which code without it has gone on. That may have been the old
-    /// branch or the new one, so the marker stays owed.
-    void doubts(History.Operation marker) {
-        doubtedMarkers.add(marker);
+    OwedMarkers markers() {
+        return markers;
     }
 
     Optional<String> beforeNew(History.Operation operation) {
-        if (owedMarkers.isEmpty()) {
+        if (markers.isEmpty()) {
             return Optional.empty();
         }
         return owedBeyond()
+                .filter(each -> !each.isAside())
                 .findFirst()
                 .flatMap(next -> owed.values().stream()
-                        .filter(each -> owedMarkers.contains(each.operation()) && each.precedes(next))
+                        .filter(each -> markers.contains(each.operation()) && each.precedes(next))
+                        .filter(each -> !mayDivergeBefore(next, each.operation()))
                         .findFirst()
                         .map(marker -> otherBranch(marker.operation(), next.operation(), operation)));
     }
 
+    /// Whether unchanged code can come to something new here, although it owes the marker.
+    private boolean mayDivergeBefore(History.Entry next, History.Operation marker) {
+        boolean mayLeaveItOut = run.attempt() > 1
+                && run.restoredCheckpoint().isPresent()
+                && !run.context().strictReplay()
+                && ofFailedAttempts.contains(marker)
+                && !markers.isDoubted(marker);
+        return mayLeaveItOut || (ofFailedAttempts.contains(next.operation()) && markers.wasMadeAlike(marker, next));
+    }
+
     private String otherBranch(History.Operation marker, History.Operation stored, History.Operation given) {
         String difference = describe(stored) + ", where this code has " + given;
-        return doubtedMarkers.contains(marker)
+        return markers.isDoubted(marker)
                 ? "code without " + marker + " has gone on to " + difference
                         + ". Deploy that code, or give the marker a new name"
                 : "it has taken the new branch of " + marker + " and gone on to " + difference
@@ -182,7 +194,14 @@ final class ReplayCheck {
 
     /// What the current attempt has done after all that the run has repeated.
     private Stream<History.Operation> skipped() {
-        return owedBeyond().map(History.Entry::operation).filter(each -> !ofFailedAttempts.contains(each));
+        Optional<History.Entry> left = owedBeyond()
+                .filter(each -> !each.isAside() && ofFailedAttempts.contains(each.operation()))
+                .findFirst();
+        return owedBeyond()
+                .filter(each ->
+                        !each.isAside() || (left.isPresent() && follows(each, left) && follows(each, furthestAdded)))
+                .map(History.Entry::operation)
+                .filter(each -> !ofFailedAttempts.contains(each));
     }
 
     private boolean standsAt(History.Operation owedWork) {
@@ -219,6 +238,7 @@ final class ReplayCheck {
                     .map(it -> store.history().after(run.runId().seq(), it))
                     .orElse(List.of()));
         }
+        owed.values().removeIf(each -> each.isAside() && ofFailedAttempts.contains(each.operation()));
         return owed.isEmpty();
     }
 
