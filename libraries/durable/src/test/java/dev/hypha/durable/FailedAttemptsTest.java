@@ -73,28 +73,6 @@ class FailedAttemptsTest extends WithWorkers {
         assertEquals(Optional.of(300), durable.query("id", "sum", Integer.class));
     }
 
-    private static String months(int count, boolean takesMessages) throws InterruptedException {
-        step("open " + TaskContext.current().attempt());
-        failFirstAttempt();
-        for (int i = 0; i < count; i++) {
-            String _ = takesMessages ? "" + take("booking " + i) : step("bill " + i);
-        }
-        return count == 1 ? Durable.current().continueAsNew(repeatable("next")) : signal("go");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, without the message 'b' of 'book'", "false, before the step 'bill 1'"})
-    void aShorterLoopIsBlockedAfterAnAttemptHasTakenAnotherWay(boolean takesMessages, String reason) throws Exception {
-        start();
-        submitRetrying(() -> months(2, takesMessages));
-        durable.send("id", "book", "a", 100);
-        durable.send("id", "book", "b", 20);
-        awaitRest("id", "'go'");
-
-        release(() -> months(1, takesMessages));
-        awaitReason("id", reason);
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anAttemptFromACheckpointMayLeaveOutAMarkerUnlessReplaysAreStrict(boolean isStrict) throws Exception {

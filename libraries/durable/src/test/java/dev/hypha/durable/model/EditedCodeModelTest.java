@@ -48,10 +48,10 @@ class EditedCodeModelTest {
         run(500, TestDatabase::postgres);
     }
 
-    /// Both retry from the top: one after a rollback of a marker, and one after a step before a checkpoint was removed.
+    /// Retries after a rollback of a marker, after a step before a checkpoint was removed, and around failed branches.
     @Test
     void rareSeeds() throws Exception {
-        run(LongStream.of(232, 2609), TestDatabase.sqlite(folder.resolve("calls.db")));
+        run(LongStream.of(111, 232, 702, 783, 1032, 2609), TestDatabase.sqlite(folder.resolve("calls.db")));
     }
 
     private static void run(int fullSize, Callable<TestDatabase> databases) throws Exception {

@@ -11,9 +11,15 @@ import java.util.stream.Collectors;
 /// The first run of a later attempt lists all entries as `unrepeated`, and notes its number in the row `attempt`. Runs
 /// remove from the list what they repeat. Earlier releases do neither, so their work in a later attempt is listed too.
 /// Nor do they note a retry, which therefore has to be inferred.
+///
+/// While a failed branch is ahead of a run, its new entries are aside. Those behind all that the attempt has done are
+/// listed as its `detour`. They leave that list if the attempt comes back to an older entry after all.
 public final class FailedAttempts {
     private final Database database;
     private final History history;
+
+    /// The two lists.
+    public record Lists(Set<History.Operation> unrepeated, Set<History.Operation> detour) {}
 
     FailedAttempts(Database database, History history) {
         this.database = database;
@@ -49,10 +55,10 @@ public final class FailedAttempts {
                 .orElse(List.of());
     }
 
-    /// The operations that an attempt has not repeated yet. A run must ask before it adds an entry.
+    /// A run must ask before it adds an entry.
     ///
     /// @param perhapsLeft what counts as failed if no attempt is noted
-    public Set<History.Operation> unrepeated(RunId run, int attempt, List<History.Operation> perhapsLeft) {
+    public Lists of(RunId run, int attempt, List<History.Operation> perhapsLeft) {
         String number = String.valueOf(attempt);
         // Only after a retry does the first run of a row find a history.
         List<String> noted = database.read(sql -> sql.texts("""
@@ -61,7 +67,7 @@ public final class FailedAttempts {
                 """, run.seq(), run.seq()));
         if (noted.isEmpty() && attempt == 1) {
             if (perhapsLeft.isEmpty()) {
-                return Set.of();
+                return new Lists(Set.of(), Set.of());
             }
             list(run, number, perhapsLeft);
         } else if (!noted.equals(List.of(number))) {
@@ -73,8 +79,12 @@ public final class FailedAttempts {
                             .map(History.Entry::operation)
                             .toList());
         }
+        return new Lists(listed(run, "unrepeated"), listed(run, "detour"));
+    }
+
+    private Set<History.Operation> listed(RunId run, String kind) {
         return database
-                .read(sql -> sql.texts("SELECT name FROM $waits WHERE seq = ? AND kind = 'unrepeated'", run.seq()))
+                .read(sql -> sql.texts("SELECT name FROM $waits WHERE seq = ? AND kind = ?", run.seq(), kind))
                 .stream()
                 .map(History.Operation::read)
                 .collect(Collectors.toSet());
@@ -89,11 +99,28 @@ public final class FailedAttempts {
                 """, attempt, run.seq(), run.token(), names, run.seq(), run.token()));
     }
 
-    public void repeated(RunId run, Collection<History.Operation> operations) {
+    public void addToDetour(RunId run, History.Operation operation) {
         var _ = database.single(sql -> sql.update("""
-                DELETE FROM $waits WHERE seq = ? AND kind = 'unrepeated'
-                AND name IN (SELECT given.value FROM $queue, {texts} WHERE {run})
-                """, run.seq(), names(operations), run.seq(), run.token()));
+                INSERT INTO $waits (seq, kind, name) SELECT seq, 'detour', ? FROM $queue WHERE {run}
+                ON CONFLICT DO NOTHING
+                """, operation.stored(), run.seq(), run.token()));
+    }
+
+    public void repeated(RunId run, Collection<History.Operation> operations) {
+        long seq = run.seq();
+        var _ = database.single(sql -> {
+            sql.update("""
+                    DELETE FROM $waits WHERE seq = ? AND kind = 'detour'
+                    AND name NOT IN (SELECT name FROM $waits WHERE seq = ? AND kind = 'unrepeated')
+                    AND (SELECT h.expires FROM $waits h WHERE h.seq = ? AND h.kind = 'history' AND h.name = $waits.name)
+                        > (SELECT min(expires) FROM $waits WHERE seq = ? AND kind = 'history' AND state = 'open'
+                            AND name IN (SELECT given.value FROM $queue, {texts} WHERE {run}))
+                    """, seq, seq, seq, seq, names(operations), seq, run.token());
+            return sql.update("""
+                    DELETE FROM $waits WHERE seq = ? AND kind = 'unrepeated'
+                    AND name IN (SELECT given.value FROM $queue, {texts} WHERE {run})
+                    """, seq, names(operations), seq, run.token());
+        });
     }
 
     private static Object names(Collection<History.Operation> operations) {

@@ -34,7 +34,7 @@
 /// | `carried`, `carried place` | that of a compensation | `CarriedCompensations` |
 /// | `undoing`, `stopping` | the number of a workflow | `Undoing` |
 /// | `history` | the kind and name of an operation; `expires` is its position, and `value` its time | `History` |
-/// | `attempt`, `unrepeated` | none, and `value` is its number; that of an entry of the history | `FailedAttempts` |
+/// | `attempt`; `unrepeated`, `detour` | none, and `value` is its number; that of an entry of the history | `FailedAttempts` |
 /// | `message sent`, `signal sent` | that of the message or signal; `expires` is its time | `Arrivals` |
 /// | `signal sender` | that of the signal | `SignalSenders` |
 /// | `closed`, `unread`, `unread signals` | none | `Inbox`, `UnreadMessages` |

@@ -90,15 +90,11 @@ final class HistoryCursor {
         }
         long seq = run.runId().seq();
         Optional<History.Operation> checkpoint = run.restoredCheckpoint();
-        if (checkpoint.isEmpty()) {
+        // Code that lacks a marker never asks for it, and must not run the old branch.
+        if (checkpoint.isEmpty() || read(joined, history -> history.hasMarkerAfter(seq, checkpoint.get()))) {
             load(joined);
-        } else if (read(joined, history -> history.hasMarkerAfter(seq, checkpoint.get()))) {
-            // Code that lacks this marker never asks for it, and must not run the old branch.
-            load(joined);
-            check.owe(read(joined, history -> history.after(seq, checkpoint.get())));
         }
-        check.excuse(
-                read(joined, history -> history.failedAttempts().unrepeated(run.runId(), run.attempt(), perhapsLeft)));
+        check.excuse(read(joined, history -> history.failedAttempts().of(run.runId(), run.attempt(), perhapsLeft)));
         perhapsLeft = List.of();
         isPrepared = true;
     }
@@ -115,7 +111,10 @@ final class HistoryCursor {
         }
         List<History.Entry> entries =
                 read(joined, history -> history.of(run.runId().seq()));
-        if (!skipsHistory()) {
+        Optional<History.Operation> checkpoint = run.restoredCheckpoint();
+        if (checkpoint.isPresent()) {
+            check.owe(read(joined, history -> history.after(run.runId().seq(), checkpoint.get())));
+        } else {
             check.owe(entries);
             perhapsLeft = FailedAttempts.perhapsLeft(entries);
         }
@@ -258,6 +257,12 @@ final class HistoryCursor {
                 run.warnings().addedInPast(run.claim(), operation, newest);
             }
             if (addedWaits < (isBeforeLastWait() ? 1 : ADDED_WAITS_MAX)) {
+                if (check.isOnDetour()) {
+                    parent.change(store -> {
+                        store.history().failedAttempts().addToDetour(run.runId(), operation);
+                        return true;
+                    });
+                }
                 return false;
             }
         }

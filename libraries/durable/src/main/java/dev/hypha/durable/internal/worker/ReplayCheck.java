@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal.worker;
 
+import dev.hypha.durable.internal.store.FailedAttempts;
 import dev.hypha.Failure;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.store.DurableStore;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -34,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 /// A marker does: after a rollback and a retry, both of its branches would run. But a later attempt that begins at a
 /// checkpoint may leave it out, unless replays are strict.
 ///
-/// Work and waits that were added among older entries are owed too. Their positions say nothing about the order of the
-/// code, except behind what a failed attempt has left: there they are the way that the current attempt has taken.
+/// The positions of entries that were added among older ones say nothing about the order of the code, so only their
+/// messages block. The exception is a detour around a failed branch ([FailedAttempts]).
 ///
 /// Other steps and messages that it owes at its end get a warning. The checks return why the run must be blocked.
 final class ReplayCheck {
@@ -45,6 +47,7 @@ final class ReplayCheck {
     private final Set<History.Operation> madeBeforeLoading = new LinkedHashSet<>();
 
     private final Set<History.Operation> ofFailedAttempts = new HashSet<>();
+    private final Set<History.Operation> detour = new HashSet<>();
     private final Set<History.Operation> newlyRepeated = new HashSet<>();
 
     /// For each request, the last entry before it that has a name in the code.
@@ -54,7 +57,7 @@ final class ReplayCheck {
     private final Set<String> topics = new HashSet<>();
 
     private Optional<History.Entry> furthest = Optional.empty();
-    private Optional<History.Entry> furthestAdded = Optional.empty();
+    private Optional<History.Entry> furthestOfDetour = Optional.empty();
     private @Nullable Map<History.Operation, History.Received> received;
     private boolean isLoaded;
 
@@ -62,12 +65,18 @@ final class ReplayCheck {
         this.run = run;
     }
 
-    /// Precedes the first operation of the run with those that only failed attempts have made.
-    void excuse(Set<History.Operation> operations) {
-        ofFailedAttempts.addAll(operations);
+    /// Precedes the first operation of the run.
+    void excuse(FailedAttempts.Lists lists) {
+        ofFailedAttempts.addAll(lists.unrepeated());
+        detour.addAll(lists.detour());
     }
 
-    /// Hands over those of them that the run has repeated. So that a replay writes once, there are none while it is
+    /// Whether only what failed attempts have made is left to repeat.
+    boolean isOnDetour() {
+        return !ofFailedAttempts.isEmpty() && skipped().findAny().isEmpty();
+    }
+
+    /// Hands over what the run has repeated of failed attempts. So that a replay writes once, there are none while it is
     /// among them.
     Set<History.Operation> takeRepeated(History.Operation current) {
         if (newlyRepeated.contains(current) && !ofFailedAttempts.isEmpty()) {
@@ -80,9 +89,8 @@ final class ReplayCheck {
 
     /// Gives the check the entries that the run is to repeat, the oldest first.
     void owe(List<History.Entry> entries) {
-        boolean isFromTop = run.restoredCheckpoint().isEmpty(); // an addition may belong before the checkpoint
         entries.stream()
-                .filter(each -> !each.isAside() || (isFromTop && each.isAdded()))
+                .filter(each -> !each.isAside() || each.isAdded())
                 .forEach(each -> owed.put(each.operation(), each));
         Optional<History.Operation> named = Optional.empty();
         for (History.Operation each : owed.keySet()) {
@@ -109,8 +117,8 @@ final class ReplayCheck {
         }
         Optional<History.Entry> entry = Optional.ofNullable(owed.remove(operation));
         markers.made(operation);
-        if (entry.filter(it -> it.isAside() && follows(it, furthestAdded)).isPresent()) {
-            furthestAdded = entry;
+        if (entry.filter(it -> it.isAside() && detour.contains(operation) && follows(it, furthestOfDetour)).isPresent()) {
+            furthestOfDetour = entry;
         } else if (entry.filter(it -> !it.isAside() && follows(it, furthest)).isPresent()) {
             furthest = entry;
         }
@@ -194,12 +202,8 @@ final class ReplayCheck {
 
     /// What the current attempt has done after all that the run has repeated.
     private Stream<History.Operation> skipped() {
-        Optional<History.Entry> left = owedBeyond()
-                .filter(each -> !each.isAside() && ofFailedAttempts.contains(each.operation()))
-                .findFirst();
         return owedBeyond()
-                .filter(each ->
-                        !each.isAside() || (left.isPresent() && follows(each, left) && follows(each, furthestAdded)))
+                .filter(each -> !each.isAside() || (detour.contains(each.operation()) && follows(each, furthestOfDetour)))
                 .map(History.Entry::operation)
                 .filter(each -> !ofFailedAttempts.contains(each));
     }
@@ -238,13 +242,21 @@ final class ReplayCheck {
                     .map(it -> store.history().after(run.runId().seq(), it))
                     .orElse(List.of()));
         }
-        owed.values().removeIf(each -> each.isAside() && ofFailedAttempts.contains(each.operation()));
+        owed.values().removeIf(this::isExcusedAddition);
         return owed.isEmpty();
+    }
+
+    /// An addition may belong before the checkpoint that precedes it.
+    private boolean isExcusedAddition(History.Entry entry) {
+        return entry.isAside()
+                && (ofFailedAttempts.contains(entry.operation())
+                        || (run.restoredCheckpoint().isPresent() && !detour.contains(entry.operation())));
     }
 
     private Optional<String> lostMessage(DurableStore store, Set<String> read, String verb) {
         return received(store).entrySet().stream()
                 .filter(each -> !ofFailedAttempts.contains(each.getKey())
+                        && !isExcusedAddition(Objects.requireNonNull(owed.get(each.getKey())))
                         && each.getValue().topic().filter(read::contains).isPresent())
                 .findFirst()
                 .map(each -> "this code " + verb + " without " + each.getValue()
