@@ -42,4 +42,15 @@ public interface User {
     /// @param node the node
     /// @throws ApiException if not; the message names the rule
     void require(Permission permission, String function, NodeId node);
+
+    /// Checks that the user has a permission for someone's work on a node.
+    ///
+    /// @param permission the permission
+    /// @param function the function concerned, or [dev.hypha.security.Access#SOME_FUNCTION]
+    /// @param node the node
+    /// @param details what the further fields of rules are compared with
+    /// @throws ApiException if not; the message names the rule
+    default void require(Permission permission, String function, NodeId node, AccessDetails details) {
+        require(permission, function, node);
+    }
 }

@@ -40,8 +40,13 @@ public final class PolicyUser implements User {
                 labels.put(node.id(), new HashMap<>(node.labels()));
             }
         }
-        labels.forEach((node, own) -> own.putAll(policy.nodeLabels()
-                .getOrDefault(new Identity("spiffe://" + runtime.cluster() + "/node/" + node), Map.of())));
+        labels.forEach(
+                (node, own) -> own.putAll(policy.nodeLabels().getOrDefault(identityOf(node, runtime), Map.of())));
+    }
+
+    /// The identity by which policies name a worker.
+    public static Identity identityOf(NodeId node, ClusterRuntime runtime) {
+        return new Identity("spiffe://" + runtime.cluster() + "/node/" + node);
     }
 
     @Override
@@ -81,7 +86,12 @@ public final class PolicyUser implements User {
 
     @Override
     public void require(Permission permission, String function, NodeId node) {
-        require(access(permission, function, node), AccessDetails.NONE);
+        require(permission, function, node, AccessDetails.NONE);
+    }
+
+    @Override
+    public void require(Permission permission, String function, NodeId node, AccessDetails details) {
+        require(access(permission, function, node), details);
     }
 
     private void require(Access access, AccessDetails details) {

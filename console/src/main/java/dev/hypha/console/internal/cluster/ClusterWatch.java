@@ -5,8 +5,10 @@ import dev.hypha.ClusterNode;
 import dev.hypha.NodeId;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.Operator;
+import dev.hypha.console.internal.access.PolicyUser;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.User;
+import dev.hypha.security.Identity;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,6 +132,10 @@ final class ClusterWatch {
     /// Prepares questions of the console itself.
     Inquiry ownInquiry() {
         return new Inquiry(operator, workers(), _ -> true);
+    }
+
+    Identity identityOf(NodeId node) {
+        return PolicyUser.identityOf(node, runtime);
     }
 
     Operator operator(User user) {

@@ -103,6 +103,10 @@ final class Submission {
     }
 
     /// Asks the task to stop, or refuses if it has ended.
+    Identity owner() {
+        return owner;
+    }
+
     void cancel() {
         handle.orElseThrow(() -> ApiException.Kind.CONFLICT.because("the task " + id + " has ended already"))
                 .cancel();

@@ -9,11 +9,13 @@ import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.Route;
 import dev.hypha.console.spi.User;
 import dev.hypha.core.FanOut;
-import dev.hypha.core.SpawnDetails;
+import dev.hypha.core.TaskDetails;
 import dev.hypha.core.TaskPast;
 import dev.hypha.core.TaskReasons;
 import dev.hypha.core.TaskReport;
 import dev.hypha.security.Access;
+import dev.hypha.security.AccessDetails;
+import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 import java.time.Duration;
 import java.time.Instant;
@@ -198,7 +200,8 @@ final class TaskRoutes {
             Inquiry inquiry = watch.ownInquiry();
             if (!cancelOnNodes(id, user, inquiry)) {
                 Submission unplaced = submission.orElseThrow(() -> inquiry.notLive(id));
-                user.require(Permission.CANCEL, unplaced.function());
+                user.require(
+                        Permission.CANCEL, unplaced.function(), AccessDetails.NONE.ownedBy(List.of(unplaced.owner())));
                 unplaced.cancel();
             }
         }
@@ -208,20 +211,30 @@ final class TaskRoutes {
 
     /// @return false if no node has the task
     private boolean cancelOnNodes(TaskId id, User user, Inquiry inquiry) throws InterruptedException {
-        Map<NodeId, String> functions = new HashMap<>();
+        Map<NodeId, Found> found = new HashMap<>();
         inquiry.ask(operator -> operator.describe(id))
                 .forEach((node, report) -> report.here()
-                        .map(details -> details.task().function())
+                        .map(details -> new Found(details.task().function(), ownerOf(details, node)))
                         .or(() -> report.spawned()
                                 .filter(it -> it.target().isEmpty())
-                                .map(SpawnDetails::function))
-                        .ifPresent(function -> functions.put(node, function)));
-        functions.forEach((node, function) -> user.require(Permission.CANCEL, function, node));
-        Answers<Boolean> answers =
-                watch.operator(user).asking(functions.keySet()).cancel(id);
+                                .map(it -> new Found(it.function(), List.of())))
+                        .ifPresent(task -> found.put(node, task)));
+        found.forEach((node, task) ->
+                user.require(Permission.CANCEL, task.function(), node, AccessDetails.NONE.ownedBy(task.owner())));
+        Answers<Boolean> answers = watch.operator(user).asking(found.keySet()).cancel(id);
         if (!answers.isComplete()) {
             throw Inquiry.error(answers.unanswered().values().iterator().next());
         }
         return !answers.answered().isEmpty();
+    }
+
+    /// @param owner empty if it is unknown, so that only rules for all owners allow it, and all rules that deny apply
+    private record Found(String function, List<Identity> owner) {}
+
+    /// A task without callers is that of its node's own program.
+    private List<Identity> ownerOf(TaskDetails task, NodeId node) {
+        return task.callerIdentities().isEmpty()
+                ? List.of(watch.identityOf(node))
+                : task.callerIdentities().stream().map(Identity::new).toList();
     }
 }
