@@ -17,6 +17,12 @@ async function open(screen) {
   await navigation.getByRole("link", { name: screen }).click();
 }
 
+async function takeOver() {
+  const answer = page.waitForResponse(/take-over/);
+  await press("Take over");
+  assert.equal((await (await answer).json()).changed, true);
+}
+
 /** The titles of the screens in a group of the navigation. */
 const screensOf = (group) => page.getByRole("navigation").getByRole("group", { name: group }).getByRole("link").allInnerTexts();
 
@@ -78,6 +84,7 @@ const scenarios = {
     await link("refund/13").click();
     await see("the invoice of order 13 is missing");
     await inspect(page, "durable-call");
+    await takeOver();
     const retried = page.waitForResponse(/durable\/retry/);
     await press("Run again");
     assert.ok((await retried).ok());
@@ -105,6 +112,7 @@ const scenarios = {
     await open("Now");
     await link("1 schedule paused").click();
     await page.getByRole("row", { name: /^leap .* paused/ }).getByRole("link").click();
+    await takeOver();
     await press("Run now");
     await runs("succeeded").waitFor();
     await page.getByLabel("From", { exact: true }).fill("2016-01-01T00:00");
@@ -233,6 +241,7 @@ const scenarios = {
     await link("The job shop-traffic is paused").click();
     await press("Resume");
     await open("Jobs");
+    await page.getByRole("row").filter({ hasText: "running" }).getByRole("cell", { name: /^(hypha|spiffe):/ }).waitFor();
     await page.getByRole("row").filter({ hasText: "running" }).getByRole("link", { name: "shop-traffic" }).click();
     await press("Cancel");
     await see("The job was stopped");

@@ -33,13 +33,14 @@ function JobList({ kinds }) {
         Submit the example below, or run <code>hypha job submit FILE</code>.
       <//>`}
       <${Table} label="Jobs" rows=${jobs} id=${(job) => job.kind.place(job.id)}
-        columns=${["Job", "Kind", "State", "Progress", "Last checkpoint", "Recoveries", "Submitted"]}
+        columns=${["Job", "Kind", "State", "Progress", "Last checkpoint", "Recoveries", "Submitted", "Owner"]}
         cells=${(job) => [
           html`<a href="#/${job.kind.place(job.id)}">${job.name}</a>`,
           job.kind.title,
           html`<${Badge} state=${job.state} />`,
           ...job.kind.cells(job),
           date(job.submitted),
+          job.owner,
         ]} />
       ${total > jobs.length && html`<p class="muted">and ${count(total - jobs.length)} older ones</p>`}
     </section>

@@ -94,6 +94,7 @@ function Schedule({ name }) {
           <div class="row">
             <${Action} run=${() => order(schedule.pausedSince ? "resume" : "pause")}>${schedule.pausedSince ? "Resume" : "Pause"}<//>
             <${Action} confirm="Run ${name} once now?" run=${() => order("trigger")}>Run now<//>
+            <${Action} confirm="Become the owner of ${name}? Its runs then have your rights." run=${() => order("take-over")}>Take over<//>
             <${Action} danger confirm="Remove ${name}, and cancel its backfills? A program that defines it at its start brings it back."
               run=${async () => { await order("remove"); go("durable"); }}>Remove<//>
           </div>
@@ -155,7 +156,7 @@ function Call({ id }) {
           Callers: callers.join(", ") || null,
           Trace: traceId,
         }} />
-        <${Buttons} id=${id} state=${status.state} />
+        <${Buttons} id=${id} state=${status.state} isStep=${Boolean(status.parent)} />
       </section>
       ${failure && html`<section>
         <h2>${status.state === "failed" ? "Failure" : "Last failure"}</h2>
@@ -220,10 +221,12 @@ async function cancel(id) {
   if (!changed) throw new Error("The call has ended, or refuses to be cancelled; see 'hypha durable cancel --force'.");
 }
 
-function Buttons({ id, state }) {
+function Buttons({ id, state, isStep }) {
   const hasEnded = ["succeeded", "failed", "cancelled"].includes(state);
   return html`<div class="row">
     ${hasEnded && state !== "succeeded" && html`<${Action} run=${() => post("durable/retry", { id })}>Run again<//>`}
+    ${state !== "succeeded" && !isStep && html`<${Action} confirm="Become the owner of this call and its steps? They then run with your rights."
+      run=${() => post("durable/take-over", { id })}>Take over<//>`}
     ${(!hasEnded || state === "failed") && html`<${Action} danger confirm="Cancel this call and its steps?" run=${() => cancel(id)}>Cancel<//>`}
     ${hasEnded && html`<${Action} danger confirm="Delete this call? Its id can then run again."
       run=${async () => { await post("durable/delete", { id }); go("durable"); }}>Delete<//>`}
