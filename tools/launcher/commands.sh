@@ -569,6 +569,7 @@ Commands:
   activate  Loads a version on all workers, and makes it the one that calls
               take.
   remove    Waits for the calls of a version, and removes it.
+  end       Ends a temporary unit of 'hypha run' while its program runs.
   ls        Lists the versions of all units, where they are, and their calls.
   describe  Shows the files and functions of a version, and its state on each
               worker.

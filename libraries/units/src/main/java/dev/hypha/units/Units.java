@@ -116,6 +116,16 @@ public final class Units {
         return deployer(key).remove(UnitNames.checked(unit), wait);
     }
 
+    /// Ends a temporary unit of `hypha run`, whose program cannot load it again. Calls that have begun go on. This
+    /// needs no key; the caller must be the unit's owner, or have the right to deploy.
+    ///
+    /// @param unit its name or its version, as [#list] has it
+    /// @return where it has ended
+    /// @throws InterruptedException if the thread is interrupted; the unit may have ended
+    public UnitChange end(String unit) throws InterruptedException {
+        return new Requests(runtime).end(UnitNames.checked(unit));
+    }
+
     /// Asks all workers for their versions. This needs the permission `read-state`.
     ///
     /// @return their answers

@@ -3,6 +3,7 @@ package dev.hypha.units;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.NodeId;
@@ -56,6 +57,27 @@ class TemporaryUnitTest implements TemporaryUnit.Listener {
                 assertEquals(Map.of(), nodes.units().signers());
             }
             Await.value(() -> nodes.units().list().copies(), List::isEmpty);
+        }
+    }
+
+    @Test
+    void aUnitThatWasEndedStaysAwayWhileItsProgramRuns() throws Exception {
+        try (Nodes nodes = Nodes.start(2, folder);
+                TemporaryUnit unit = unit(nodes, nodes.key())) {
+            assertTrue(unit.start());
+
+            assertEquals(
+                    2,
+                    nodes.units().end(unit.version().replace(":1", "")).nodes().size());
+
+            Await.until(() -> news.stream().anyMatch(each -> each.contains("was ended by")));
+            Await.value(() -> nodes.units().list().copies(), List::isEmpty);
+            assertHas(
+                    assertThrows(UnitException.class, () -> nodes.units().end(unit.version()))
+                            .getMessage(),
+                    "HYP-UNIT-001 no worker has the temporary unit");
+            assertEquals(
+                    2, news.stream().filter(each -> each.startsWith("loaded")).count());
         }
     }
 

@@ -42,6 +42,7 @@ class UnitRightsTest implements TemporaryUnit.Listener {
             activate | -      | -       | -      | -      | yes      | state prepare check commit apply
             remove   | -      | -       | -      | -      | yes      | state users commit apply
             list     | -      | -       | -      | yes    | yes      | status
+            end      | -      | -       | yes    | -      | yes      | end
             """;
 
     /// They answer only workers.
@@ -75,6 +76,10 @@ class UnitRightsTest implements TemporaryUnit.Listener {
 
     private static String identity(String client) {
         return "spiffe://shop/client/" + client;
+    }
+
+    private static String owner(String client) {
+        return identity(client) + " (through hypha:local)";
     }
 
     private static List<List<String>> rows() {
@@ -115,6 +120,9 @@ class UnitRightsTest implements TemporaryUnit.Listener {
             refusals.clear();
             send("renew", nodes, "partner");
             assertHas(refusals, "HYP-AUTH-001", "work of " + identity("orders"));
+            refusals.clear();
+            send("end", nodes, "partner");
+            assertHas(refusals, "HYP-AUTH-001", "work of " + identity("orders"));
         }
     }
 
@@ -124,7 +132,7 @@ class UnitRightsTest implements TemporaryUnit.Listener {
             switch (request) {
                 case "run" -> {
                     try (TemporaryUnit unit = unit(nodes, caller)) {
-                        assertEquals(unit.start() ? List.of(identity(caller)) : List.of(), owners(nodes));
+                        assertEquals(unit.start() ? List.of(owner(caller)) : List.of(), owners(nodes));
                     }
                     Await.until(() -> nodes.units().list().copies().isEmpty());
                 }
@@ -133,9 +141,10 @@ class UnitRightsTest implements TemporaryUnit.Listener {
                             TemporaryUnit second = unit(nodes, caller)) {
                         assertTrue(first.start());
                         var _ = second.start();
-                        assertEquals(List.of(identity("orders")), owners(nodes));
+                        assertEquals(List.of(owner("orders")), owners(nodes));
                     }
                 }
+                case "end" -> end(nodes, units);
                 case "deploy" -> units.deploy(Deployment.of("shop:1", ShopBuild.of("1")), nodes.key());
                 case "activate" -> units.checking("shop.Shop.isReady").activate("shop:1", nodes.key());
                 case "remove" -> units.remove("shop", nodes.key(), Duration.ofMinutes(1));
@@ -145,6 +154,15 @@ class UnitRightsTest implements TemporaryUnit.Listener {
         } catch (UnitException e) {
             refusals.add(e.getMessage());
         }
+    }
+
+    private void end(Nodes nodes, Units units) throws InterruptedException {
+        try (TemporaryUnit unit = unit(nodes, "orders")) {
+            assertTrue(unit.start());
+            var _ = units.end(unit.version());
+        }
+        refusals.removeIf(why -> why.contains("was ended by"));
+        nodes.restart("node-1"); // it would refuse the next unit of this client
     }
 
     private static List<String> owners(Nodes nodes) throws InterruptedException {

@@ -42,13 +42,6 @@ final class UnitChanges {
     record Result(String unit, String change, List<NodeId> nodes, List<String> warnings) {}
 
     abstract static class Change extends ClusterCommand {
-        @Option(
-                names = "--deploy-key",
-                required = true,
-                paramLabel = "FILE",
-                description = "The key of 'hypha unit keygen'.")
-        private Path keyFile = Path.of("");
-
         @Mixin
         private OutputFormat output = new OutputFormat();
 
@@ -64,8 +57,7 @@ final class UnitChanges {
 
         @Override
         protected final int run(ClusterRuntime runtime) throws InterruptedException {
-            DeployKey key = DeployKey.read(surroundings().folder().resolve(keyFile));
-            Result result = change(Units.of(runtime).reporting(new ProgressLines(err())), key);
+            Result result = change(Units.of(runtime).reporting(new ProgressLines(err())));
             if (output.isJson()) {
                 out().println(RecordJson.of(result).toPrettyString());
             } else {
@@ -76,11 +68,31 @@ final class UnitChanges {
             return OK;
         }
 
-        abstract Result change(Units units, DeployKey key) throws InterruptedException;
+        abstract Result change(Units units) throws InterruptedException;
 
         static Result resultOf(String unit, String what, UnitChange change) {
             return new Result(unit, what, change.nodes(), change.warnings());
         }
+    }
+
+    abstract static class SignedChange extends Change {
+        @Option(
+                names = "--deploy-key",
+                required = true,
+                paramLabel = "FILE",
+                description = "The key of 'hypha unit keygen'.")
+        private Path keyFile = Path.of("");
+
+        SignedChange(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        final Result change(Units units) throws InterruptedException {
+            return change(units, DeployKey.read(surroundings().folder().resolve(keyFile)));
+        }
+
+        abstract Result change(Units units, DeployKey key) throws InterruptedException;
 
         static Result activate(Units all, String version, DeployKey key, boolean acceptsChanges, Optional<String> check)
                 throws InterruptedException {
@@ -93,7 +105,7 @@ final class UnitChanges {
     }
 
     @Command(name = "deploy", description = "Signs and uploads a version: jars, or one WebAssembly module.")
-    static final class Deploy extends Change {
+    static final class Deploy extends SignedChange {
         @Parameters(index = "0", paramLabel = "NAME:VERSION", description = "Such as shop:2.")
         private String version = "";
 
@@ -184,7 +196,7 @@ final class UnitChanges {
     }
 
     @Command(name = "activate", description = "Loads a version on all workers, and makes it the one that calls take.")
-    static final class Activate extends Change {
+    static final class Activate extends SignedChange {
         @Parameters(paramLabel = "NAME:VERSION", description = "A deployed version; an earlier one to go back.")
         private String version = "";
 
@@ -205,7 +217,7 @@ final class UnitChanges {
     }
 
     @Command(name = "remove", description = "Waits for the calls of a version, and removes it.")
-    static final class Remove extends Change {
+    static final class Remove extends SignedChange {
         @Parameters(
                 paramLabel = "NAME[:VERSION]",
                 description = "A version that is not active, or a name for all versions.")
@@ -221,6 +233,21 @@ final class UnitChanges {
         @Override
         Result change(Units units, DeployKey key) throws InterruptedException {
             return resultOf(unit, "removed", units.remove(unit, key, ClientOptions.duration(wait)));
+        }
+    }
+
+    @Command(name = "end", description = "Ends a temporary unit of 'hypha run' while its program runs.")
+    static final class End extends Change {
+        @Parameters(paramLabel = "NAME", description = "As 'hypha unit ls' shows it; it begins with run-.")
+        private String unit = "";
+
+        End(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        Result change(Units units) throws InterruptedException {
+            return resultOf(unit, "ended", units.end(unit));
         }
     }
 }

@@ -22,6 +22,7 @@ public final class UnitGroup implements CommandGroup {
                         .add("deploy", _ -> new UnitChanges.Deploy(surroundings))
                         .add("activate", _ -> new UnitChanges.Activate(surroundings))
                         .add("remove", _ -> new UnitChanges.Remove(surroundings))
+                        .add("end", _ -> new UnitChanges.End(surroundings))
                         .add("ls", _ -> new UnitViews.Listing(surroundings))
                         .alias("list", "ls")
                         .add("describe", _ -> new UnitViews.Describe(surroundings))

@@ -140,6 +140,7 @@ class UnitCommandTest {
         new Terminal(folder).succeed("unit keygen other.key");
         expect(1, "HYP-UNIT-004", "unit deploy words:2 words.wasm --deploy-key other.key");
         expect(1, "HYP-UNIT-008", "unit remove words:1 --deploy-key deploy.key");
+        expect(1, "no worker has the temporary unit words:1", "unit end words");
         expect(0, "1", "wasm call words count --input still");
         expect(0, "words is removed", "unit remove words --deploy-key deploy.key");
         expect(1, "HYP-UNIT-001", "unit describe words");

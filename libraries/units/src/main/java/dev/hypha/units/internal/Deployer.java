@@ -245,7 +245,7 @@ public final class Deployer {
     }
 
     /// Gives each text once, in the order of the codes.
-    private static List<String> withNodes(Map<NodeId, String> texts) {
+    static List<String> withNodes(Map<NodeId, String> texts) {
         Map<String, List<String>> nodes = new TreeMap<>();
         texts.forEach((node, text) ->
                 nodes.computeIfAbsent(text, _ -> new ArrayList<>()).add(node.name()));

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// The [TemporaryUnit]s of this worker. Each lasts while its client is connected. They are in no register and in no
 /// state on the disk, so nothing has to be removed after a crash. Thread safe.
 final class Leases {
+    /// How the refusal of a unit begins that someone has ended.
+    static final String ENDED = "HYP-UNIT-008 the program's unit was ended by ";
+
     /// Lets a client replace a broken connection.
     private static final Duration GRACE = Duration.ofSeconds(3);
 
@@ -29,6 +32,9 @@ final class Leases {
     private final Transfers transfers;
     private final UnitRights rights;
     private final Map<String, Lease> byVersion = new HashMap<>();
+
+    /// The units that someone has ended, while their clients could load them again.
+    private final Map<String, Lease> ended = new HashMap<>();
 
     /// What the code of a unit has printed since its owner last asked.
     ///
@@ -44,6 +50,7 @@ final class Leases {
         final OutputBuffer output = new OutputBuffer(System::nanoTime);
         final OutputCapture capture;
         long seenNanos = System.nanoTime();
+        Owner endedBy = Owner.UNKNOWN;
 
         Lease(UnitState state, NodeId client, Owner owner, UnitHost host) {
             this.state = state;
@@ -87,6 +94,10 @@ final class Leases {
     }
 
     private synchronized Lease open(UnitState state, NodeId client) {
+        @Nullable Lease former = ended.get(state.active());
+        if (former != null) {
+            throw new UnitException(ENDED + former.endedBy.name() + ", so its calls find no worker; stop the program");
+        }
         Owner owner = Optional.ofNullable(byVersion.get(state.active()))
                 .map(known -> known.owner)
                 .orElseGet(rights::caller);
@@ -115,17 +126,37 @@ final class Leases {
         return new Output(true, printed.lines(), printed.dropped());
     }
 
+    /// Ends a unit, and refuses it from now on. Answers with its version if this worker has had it.
+    synchronized Reply endForGood(String version) {
+        @Nullable Lease lease = byVersion.get(version);
+        if (lease == null) {
+            return Reply.OK;
+        }
+        rights.end(version, lease.owner);
+        lease.endedBy = rights.caller();
+        ended.put(version, lease);
+        end(lease);
+        return Reply.of(version);
+    }
+
     /// Ends the units whose clients are gone, and keeps the files of the others.
     synchronized void tend() {
+        ended.values().removeIf(this::isAbandoned);
         for (Lease each : List.copyOf(byVersion.values())) {
-            if (node.peersWithAbsent().containsKey(each.client)) {
-                each.seenNanos = System.nanoTime();
-                transfers.renewProposals(each.client);
-            } else if (System.nanoTime() - each.seenNanos > GRACE.toNanos()) {
+            if (isAbandoned(each)) {
                 rights.abandoned(each.state.active(), each.owner);
                 end(each);
+            } else {
+                transfers.renewProposals(each.client);
             }
         }
+    }
+
+    private boolean isAbandoned(Lease lease) {
+        if (node.peersWithAbsent().containsKey(lease.client)) {
+            lease.seenNanos = System.nanoTime();
+        }
+        return System.nanoTime() - lease.seenNanos > GRACE.toNanos();
     }
 
     private synchronized void end(Lease lease) {

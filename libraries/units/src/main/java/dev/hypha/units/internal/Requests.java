@@ -13,7 +13,9 @@ import dev.hypha.Toleration;
 import dev.hypha.blobs.internal.transfer.Pieces;
 import dev.hypha.spi.UnitNames;
 import dev.hypha.spi.internal.Durations;
+import dev.hypha.units.UnitChange;
 import dev.hypha.units.UnitCopy;
+import dev.hypha.units.UnitException;
 import dev.hypha.units.UnitListing;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -136,6 +138,29 @@ public record Requests(DistributedRuntime runtime) {
             }
         }
         return owners;
+    }
+
+    /// Does what `Units.end` describes.
+    public UnitChange end(String unit) throws InterruptedException {
+        String version = unit.equals(UnitNames.nameOf(unit)) ? unit + TemporaryUnit.VERSION : unit;
+        List<NodeId> having = new ArrayList<>();
+        Map<NodeId, String> refusals = new TreeMap<>();
+        ask(workers(), UnitFunctionsCalls.end(version).within(QUESTION)).forEach((node, reply) -> {
+            if (reply.text().equals(version)) {
+                having.add(node);
+            } else if (reply.isRefusal() && !reply.refusal().equals(OFF)) {
+                refusals.put(node, reply.refusal());
+            }
+        });
+        List<String> warnings = Deployer.withNodes(refusals);
+        if (having.isEmpty()) {
+            throw new UnitException(
+                    warnings.isEmpty()
+                            ? "HYP-UNIT-001 no worker has the temporary unit " + version
+                                    + "; see 'hypha unit ls', and use 'hypha unit remove' for a deployed one"
+                            : String.join("\n", warnings));
+        }
+        return new UnitChange(having, warnings);
     }
 
     /// Asks all workers for their versions.

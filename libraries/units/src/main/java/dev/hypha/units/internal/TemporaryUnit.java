@@ -28,6 +28,7 @@ import java.util.function.Function;
 /// restart later, and fetches what the code prints. Workers keep it while this client is connected ([Leases]).
 public final class TemporaryUnit implements AutoCloseable {
     static final String PREFIX = "run-";
+    static final String VERSION = ":1";
 
     private static final Duration PERIOD = Duration.ofMillis(200);
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(10);
@@ -79,7 +80,7 @@ public final class TemporaryUnit implements AutoCloseable {
     }
 
     static String versionOf(NodeId owner) {
-        return PREFIX + Digest.of(UTF_8.encode(owner.name())).substring(0, 20) + ":1";
+        return PREFIX + Digest.of(UTF_8.encode(owner.name())).substring(0, 20) + VERSION;
     }
 
     /// What calls name to run in this unit.
@@ -166,6 +167,9 @@ public final class TemporaryUnit implements AutoCloseable {
                         requests.start(id, UnitFunctionsCalls.lease(signed).within(Deployer.LOADING)));
             }
             isLeased = !reply.isRefusal();
+            if (reply.refusal().startsWith(Leases.ENDED)) {
+                closing = true; // also for the workers that have missed it, or that join later
+            }
             if (isLeased) {
                 listener.loaded(id, reply.text());
             } else if (!reply.refusal().equals(refusal)) {

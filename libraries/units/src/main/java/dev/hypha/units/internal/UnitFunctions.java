@@ -66,6 +66,12 @@ final class UnitFunctions {
         return here().takeOutput(TaskContext.current().caller(), isLast);
     }
 
+    /// Ends anyone's temporary unit. The text is the version, or empty if the worker does not have it.
+    @DistributedFunction(name = NAME + "end", idempotent = true)
+    static Reply end(String version) throws InterruptedException {
+        return here().answer(worker -> worker.leases().endForGood(version));
+    }
+
     /// Takes the next piece of a file that a signed state names.
     @DistributedFunction(name = NAME + "put")
     static Reply put(Blob file, long upload, long offset, byte[] piece) throws InterruptedException {

@@ -89,6 +89,11 @@ record UnitRights(Gate gate) {
         return gate.admit(callers(), action.of(owner).needs(toControl())).isEmpty();
     }
 
+    /// Ends a temporary unit while its program runs.
+    void end(String version, Owner owner) {
+        require(Action.change("end", temporary(version)).of(owner).needs(asOwnerOrDeployer()));
+    }
+
     /// Records that the node itself ends a temporary unit.
     void abandoned(String version, Owner owner) {
         var _ = gate.admit(
@@ -98,8 +103,12 @@ record UnitRights(Gate gate) {
     }
 
     private static Need toControl() {
+        return asOwnerOrDeployer().formerly(Need.of(Permission.ADMINISTER, LEASE));
+    }
+
+    private static Need asOwnerOrDeployer() {
         Need.Choice ofOwner = new Need.Choice(Permission.ADMINISTER, LEASE, AccessDetails.NONE, true);
-        return DEPLOY.or(new Need(List.of(ofOwner), Optional.empty())).formerly(Need.of(Permission.ADMINISTER, LEASE));
+        return DEPLOY.or(new Need(List.of(ofOwner), Optional.empty()));
     }
 
     private static String temporary(String version) {

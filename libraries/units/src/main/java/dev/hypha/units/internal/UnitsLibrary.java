@@ -83,7 +83,7 @@ public final class UnitsLibrary implements Library {
     public List<DeclaredFunction> functions() {
         return Stream.of(
                         needing(Needs.ADMINISTER, "state", "propose", "prepare", "check", "users", "commit", "apply"),
-                        needing(Needs.ADMINISTER, "lease", "output"),
+                        needing(Needs.ADMINISTER, "lease", "output", "end"),
                         needing(Needs.CALL, "put", "send", "exchange"),
                         needing(Needs.READ_STATE, "status"))
                 .flatMap(each -> each)

@@ -5,7 +5,6 @@ import dev.hypha.security.internal.RefusalLog;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.OnceLog;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /// Writes the record of requests: who has asked for what, and the answer.
@@ -49,10 +48,8 @@ final class AuditLog {
     }
 
     private static String request(List<Identity> callers, Action action) {
-        String through = callers.stream().skip(1).map(Identity::uri).collect(Collectors.joining(", "));
         Owner owner = action.owner();
-        return NodeLog.oneLine(callers.getFirst()
-                + (through.isEmpty() ? "" : " (through " + through + ")")
+        return NodeLog.oneLine(new Owner(callers).name()
                 + " asks to " + action.verb() + " " + action.object()
                 + (owner.includes(callers.getFirst()) ? "" : " of " + owner.name()));
     }

@@ -30,8 +30,12 @@ public record Owner(List<Identity> chain) {
         return chain.isEmpty() || chain.contains(identity);
     }
 
-    /// What lists show: the first identity, or the empty text if it is unknown.
+    /// What lists and the record show: the whole chain, because only its last identity is proved. It is the empty text
+    /// if the owner is unknown.
     public String name() {
-        return chain.isEmpty() ? "" : chain.getFirst().uri();
+        List<String> uris = uris();
+        return uris.size() < 2
+                ? String.join("", uris)
+                : uris.getFirst() + " (through " + String.join(", ", uris.subList(1, uris.size())) + ")";
     }
 }

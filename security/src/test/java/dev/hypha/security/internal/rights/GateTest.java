@@ -105,6 +105,24 @@ class GateTest {
     }
 
     @Test
+    void anIdentityInFrontIsShownAsAClaimAndLendsNoRights() {
+        Gate gate = gate(teams(2).allow(
+                        "own",
+                        rule -> rule.principals("*")
+                                .functions("*")
+                                .permissions(Permission.CANCEL)
+                                .owners("self"))
+                .allow("pay", rule -> rule.principals(PAYROLL.uri()).functions("shop.pay")));
+        Owner claimed = gate.ownerOf(List.of(PAYROLL, ORDERS));
+
+        assertEquals(PAYROLL + " (through " + ORDERS + ")", claimed.name());
+        assertFalse(gate.allows(claimed.chain(), PAUSE), "payroll's other work");
+        assertFalse(gate.allows(List.of(PAYROLL), PAUSE.of(new Owner(List.of(ORDERS)))), "orders' other work");
+        assertFalse(gate.allows(claimed.chain(), Action.read("call", "it").needs(Need.toCall("shop.pay"))));
+        assertTrue(gate.allows(List.of(PAYROLL), PAUSE.of(claimed)), "what is done in its name");
+    }
+
+    @Test
     void workWithoutAnOwnerIsEveryonesOwn() {
         Gate gate = gate(teams(2));
 
