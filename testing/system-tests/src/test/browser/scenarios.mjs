@@ -241,7 +241,7 @@ const scenarios = {
     await link("The job shop-traffic is paused").click();
     await press("Resume");
     await open("Jobs");
-    await page.getByRole("row").filter({ hasText: "running" }).getByRole("cell", { name: /^(hypha|spiffe):/ }).waitFor();
+    await page.getByRole("row").filter({ hasText: "running" }).getByText("client/developer (through").waitFor();
     await page.getByRole("row").filter({ hasText: "running" }).getByRole("link", { name: "shop-traffic" }).click();
     await press("Cancel");
     await see("The job was stopped");
