@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Asks the [Authorizer] whether callers may use functions, and caches its decisions as long as they are valid.
@@ -95,17 +96,31 @@ final class Guard {
         String name = function.descriptor().name();
         Action start =
                 Action.read("start", "a step of " + workflow.get()).needs(Need.toCallAsStep(name, workflow.get()));
-        return gate.admit(callers.identities(), start)
+        return gate.admit(binding(callers, name).identities(), start)
                 .map(message -> new Failure.Denied(node, message))
                 .orElse(null);
     }
 
     /// On whose behalf a stored call runs here.
-    List<Identity> callersOf(StoredRun run, String function) {
+    Callers callersOf(StoredRun run, String function) {
         return run.submitter()
                 .map(List::of)
-                .filter(worker -> !worker.equals(gate.ownerOf(List.of()).chain()) && gate.binds(worker, function))
-                .orElseGet(run::callers);
+                .filter(worker -> !worker.equals(gate.ownerOf(List.of()).chain()))
+                .map(worker -> forOwner(worker, Callers.NONE, function))
+                .orElseGet(() -> Callers.NONE.behind(run.callers(), List.of()));
+    }
+
+    /// The callers of a call that is made for the owner of some work, as far as [Gate#bindingOf] says.
+    Callers forOwner(List<Identity> owner, Callers callers, String function) {
+        Map<Gate.Binding, List<Identity>> bound =
+                owner.stream().collect(Collectors.groupingBy(each -> gate.bindingOf(each, function)));
+        return callers.behind(
+                bound.getOrDefault(Gate.Binding.FULL, List.of()), bound.getOrDefault(Gate.Binding.DENIALS, List.of()));
+    }
+
+    /// Those who need the right to call a function, by this node's policy.
+    Callers binding(Callers callers, String function) {
+        return callers.lenient().isEmpty() ? callers : callers.binding(each -> gate.binds(each, function));
     }
 
     /// Reports a refusal to the listeners.
@@ -153,7 +168,7 @@ final class Guard {
         String concerned = function.permission() == Permission.CANCEL
                 ? Access.SOME_FUNCTION
                 : function.descriptor().name();
-        for (Identity each : callers.identities()) {
+        for (Identity each : binding(callers, function.descriptor().name()).identities()) {
             Access access = new Access(function.permission(), each, concerned, here);
             Decision decision = authorizer.decide(access);
             if (!decision.allowed() && !(decision.rule().isEmpty() && admitsAsReader(each, function))) {

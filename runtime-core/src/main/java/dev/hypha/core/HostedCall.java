@@ -7,7 +7,6 @@ import dev.hypha.Progress;
 import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
-import dev.hypha.security.Identity;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.WireReader;
 import java.util.List;
@@ -22,9 +21,9 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         super(call, dispatcher, sequence, null, false);
 
         this.run = run;
-        List<Identity> callers = node().guard().callersOf(run, call.function().name());
-        if (!callers.isEmpty()) {
-            extras().actFor(Callers.of(callers, callers.getLast()));
+        Callers callers = node().guard().callersOf(run, call.function().name());
+        if (!callers.isNone()) {
+            extras().actFor(callers);
         }
         if (run.attempt() > 1) {
             extras().history().resumeAt(run.attempt());

@@ -8,7 +8,7 @@ import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitHost;
-import dev.hypha.core.internal.frames.Callers;
+import dev.hypha.core.internal.caller.ClosureCallers;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
@@ -140,10 +140,18 @@ final class LibraryBridge implements NodeBridge {
         SpawnedCall<R> spawned = new SpawnedCall<>(
                 call, parts.dispatcher(), parts.dispatcher().open().nextNumber(), null, detached);
         if (!owner.chain().isEmpty()) {
-            spawned.extras().actFor(Callers.of(owner.chain(), owner.chain().getLast()));
+            spawned.actForOwner(owner.chain());
         }
         parts.dispatcher().start(spawned, TimeLimit.NONE);
         return spawned;
+    }
+
+    @Override
+    public List<Identity> deniedOwners(String function) {
+        Gate gate = parts.base().guard().gate();
+        return ClosureCallers.current().lenient().stream()
+                .filter(each -> gate.binds(each, function))
+                .toList();
     }
 
     @Override

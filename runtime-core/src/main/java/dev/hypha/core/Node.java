@@ -244,7 +244,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @return its handle
     public <R> JoinHandle<R> spawnFor(Identity user, Call<R> call) {
         SpawnedCall<R> spawned = newCall(call, false);
-        spawned.extras().actFor(Callers.of(spawned.callers().identities(), user));
+        spawned.extras().actFor(spawned.callers().and(user));
         parts.dispatcher().spawn(spawned, TimeLimit.NONE);
         return spawned;
     }
@@ -267,9 +267,8 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         SpawnedCall<R> spawned =
                 new SpawnedCall<>(base.units().routed(call), parts.dispatcher(), number, parent, detached);
         Callers kept = parent == null ? ClosureCallers.kept() : Callers.NONE;
-        if (!kept.isNone()
-                && base.guard().gate().binds(kept.identities(), call.function().name())) {
-            spawned.extras().actFor(kept);
+        if (!kept.isNone()) {
+            spawned.actForOwner(kept.binding(_ -> true).identities());
         }
         if (listeners != null) {
             spawned.observer = new SpawnObserver(listeners.spawned(spawned));

@@ -8,6 +8,7 @@ import dev.hypha.core.internal.caller.HeldBack;
 import dev.hypha.core.internal.caller.LateSizes;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.frames.CallKinds;
+import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.Demands;
@@ -155,12 +156,21 @@ final class OutgoingCalls {
         connection.send(new ControlFrame(FrameType.CANCEL, flags, callId));
     }
 
-    private static long kindOf(SpawnedCall<?> call) {
+    /// A release would take a lenient owner for a caller without rules, so this node decides about it.
+    private Callers callersOf(SpawnedCall<?> call) {
+        return link.knows(Features.LENIENT_OWNERS)
+                ? call.callers()
+                : call.node()
+                        .guard()
+                        .binding(call.callers(), call.call().function().name());
+    }
+
+    private long kindOf(SpawnedCall<?> call) {
         return CallKinds.of(
                 call.call().function().id(),
                 call.priority(),
                 Demands.of(call.call().placement()),
-                !call.callers().isNone());
+                !callersOf(call).isNone());
     }
 
     // ---- called by the thread that has the right to write
@@ -193,7 +203,7 @@ final class OutgoingCalls {
                 spawned.priority(),
                 spawned.isDetached(),
                 more.deadlineNanos(),
-                spawned.callers(),
+                callersOf(spawned),
                 link.knows(Features.TRACE_CONTEXT) ? spawned.trace() : null,
                 link.knows(Features.NAMES) ? call.name().orElse(null) : null,
                 link.knows(Features.LOG_CONTEXT) ? more.context().logEntries() : LogEntries.NONE,

@@ -10,11 +10,9 @@ import dev.hypha.TaskId;
 import dev.hypha.core.internal.caller.Handle;
 import dev.hypha.core.internal.caller.ScopeWindow;
 import dev.hypha.core.internal.caller.StartRate;
-import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.security.Identity;
 import dev.hypha.security.internal.rights.Owner;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -57,11 +55,7 @@ final class OwnersRuntime implements DistributedRuntime, NodeServices.Owner {
 
     private <R> SpawnedCall<R> newCall(Call<R> call, boolean detached) {
         SpawnedCall<R> spawned = node.newCall(call, detached);
-        if (parts.base().guard().gate().binds(owner, call.function().name())) {
-            List<Identity> all = new ArrayList<>(owner);
-            all.addAll(spawned.callers().identities());
-            spawned.extras().actFor(Callers.of(all, all.getLast()));
-        }
+        spawned.actForOwner(owner);
         return spawned;
     }
 

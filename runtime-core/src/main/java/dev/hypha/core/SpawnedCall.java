@@ -24,6 +24,7 @@ import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.core.internal.inspection.SpawnObserver;
 import dev.hypha.core.internal.support.Fields;
 import dev.hypha.placement.internal.SpreadCounts;
+import dev.hypha.security.Identity;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.internal.ErrorGuard;
@@ -34,6 +35,7 @@ import dev.hypha.transport.internal.ManagedConnection;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -521,6 +523,15 @@ sealed class SpawnedCall<R> extends ChildCall<R>
         return own != null
                 ? own
                 : parent == null ? Callers.NONE : parent.family().callers(parent);
+    }
+
+    /// Makes the call one for the owner of some work too. Called before it is dispatched.
+    void actForOwner(List<Identity> owner) {
+        Callers before = callers();
+        Callers all = node().guard().forOwner(owner, before, call().function().name());
+        if (!all.equals(before)) {
+            extras().actFor(all);
+        }
     }
 
     @Override

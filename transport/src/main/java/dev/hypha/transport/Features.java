@@ -75,6 +75,9 @@ public final class Features {
     /// Both sides may send FILE.
     public static final long FILES = 1 << 23;
 
+    /// The callers of a SPAWN or a CHANNEL_OPEN may include owners for which only rules that deny count.
+    public static final long LENIENT_OWNERS = 1 << 24;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -99,6 +102,7 @@ public final class Features {
             | RESUMPTION
             | STRANGERS
             | FILES
+            | LENIENT_OWNERS
             | GRAPH_FINGERPRINTS;
 
     private Features() {}

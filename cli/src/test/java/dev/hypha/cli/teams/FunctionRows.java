@@ -71,7 +71,7 @@ final class FunctionRows {
             CALL       stream       serve
             CALL       units        put send exchange
             READ_STATE units        status
-            ADMINISTER units        state propose prepare check users commit apply lease output
+            ADMINISTER units        state propose prepare check users commit apply lease output end
             """;
 
     private FunctionRows() {}

@@ -221,7 +221,7 @@ class RightsTableTest {
         JobRows.ROUTES.check(
                 (row, caller) -> Table.cell(jobs.toConsole(row.contains("stream") ? stream : graph, row, caller)));
         assertEquals(
-                List.of(identity("orders")),
+                List.of(identity("orders") + " (through " + identity("console") + ")"),
                 StreamCluster.jobsWithOwners(cluster.client("operator")).stream()
                         .filter(job -> job.status().name().equals("posted-orders"))
                         .map(OwnedStream::owner)

@@ -189,7 +189,7 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
     boolean signal(String id, String name, String json) {
         String value = Signals.checked(json, Names.text("the name of a signal", name));
         Inbox.Receiver to = receiver(id, it -> Actions.signal(it, name));
-        return sent(store().inbox().signal(to, name, value, rights.owner().nameWithChain()));
+        return sent(store().inbox().signal(to, name, value, rights.owner().name()));
     }
 
     boolean send(String id, Inbox.Sent message) {

@@ -11,6 +11,7 @@ import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOptions;
 import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.store.Database;
@@ -213,6 +214,10 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
                 .get();
         agreement.check();
         return opened;
+    }
+
+    List<Identity> deniedOwners(EncodedCall call) {
+        return node.deniedOwners(call.kind().function());
     }
 
     /// A client adds itself, so that its calls are denied when it has lost the right to them.

@@ -32,9 +32,11 @@ record Requester(DurableService service, List<Identity> askers) {
     }
 
     Requester and(List<Identity> more) {
-        return new Requester(
-                service,
-                Stream.concat(askers.stream(), more.stream()).distinct().toList());
+        return more.isEmpty()
+                ? this
+                : new Requester(
+                        service,
+                        Stream.concat(askers.stream(), more.stream()).distinct().toList());
     }
 
     <T> T ask(Request<T> request, Class<T> type) {
@@ -44,6 +46,20 @@ record Requester(DurableService service, List<Identity> askers) {
     /// @param given the connection of `Durable.in`
     /// @param check may refuse or reduce the answer before a parent's journal gets it
     <T> T ask(Request<T> request, Class<T> type, Optional<Connection> given, UnaryOperator<T> check) {
+        return and(deniedOwners(request)).send(request, type, given, check);
+    }
+
+    /// A step must not store a call that a rule denies to the owner of its work, who may be none of its callers.
+    private List<Identity> deniedOwners(Request<?> request) {
+        return switch (request) {
+            case Request.Submit it -> service.deniedOwners(it.call().call());
+            case Request.SendOrStart it -> service.deniedOwners(it.call().call());
+            case Request.DefineSchedule it -> service.deniedOwners(it.call());
+            default -> List.of();
+        };
+    }
+
+    private <T> T send(Request<T> request, Class<T> type, Optional<Connection> given, UnaryOperator<T> check) {
         Optional<Transaction> joined =
                 given.map(connection -> transactionOn(connection, _ -> {})).or(() -> frameworkTransaction(request));
         Optional<Parent> parent = service.currentParent();

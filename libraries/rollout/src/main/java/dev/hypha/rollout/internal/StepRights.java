@@ -3,10 +3,8 @@ package dev.hypha.rollout.internal;
 import dev.hypha.Call;
 import dev.hypha.JoinHandle;
 import dev.hypha.core.internal.bridge.NodeBridge;
-import dev.hypha.security.Identity;
 import dev.hypha.security.internal.rights.Action;
 import dev.hypha.security.internal.rights.Owner;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,10 +52,6 @@ public final class StepRights {
 
     /// Spawns the call of a step for the owner. The node that runs it decides, since rules can name its labels.
     <R> JoinHandle<R> spawn(Call<R> call) {
-        String function = call.function().name();
-        List<Identity> bound = owner.chain().stream()
-                .filter(each -> node.gate().binds(List.of(each), function))
-                .toList();
-        return node.spawnAs(new Owner(bound), call);
+        return node.spawnAs(owner, call);
     }
 }

@@ -94,15 +94,19 @@ public interface NodeBridge {
     /// @throws IllegalStateException if the node is closed
     <R> JoinHandle<R> spawnOwn(Call<R> call);
 
-    /// Spawns a call of stored work. It needs the rights of the work's owner too, and is otherwise like [#spawnOwn].
+    /// Spawns a call of stored work. It needs the rights of the work's owner too, as far as [Gate#bindingOf] says, and
+    /// is otherwise like [#spawnOwn].
     <R> JoinHandle<R> spawnAs(Owner owner, Call<R> call);
 
     /// Like [#spawnOwn], for a call whose outcome nobody reads. A failure is logged.
     void detachOwn(Call<?> call);
 
     /// The node's runtime for the code of stored work. The calls that it spawns or detaches need the rights of the
-    /// work's owner too, on any thread, as far as [Gate#binds] says.
+    /// work's owner too, on any thread, as far as [Gate#bindingOf] says.
     DistributedRuntime runtimeFor(Owner owner);
+
+    /// The owners of the work on this thread that are not among its callers, and that [Gate#binds] for a function.
+    List<Identity> deniedOwners(String function);
 
     /// Runs calls that a library has stored.
     CallHost calls();

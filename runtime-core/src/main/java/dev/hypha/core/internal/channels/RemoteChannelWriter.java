@@ -3,6 +3,7 @@ package dev.hypha.core.internal.channels;
 import dev.hypha.ChannelAddress;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
+import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.OutgoingFrame;
 import java.nio.ByteBuffer;
@@ -19,6 +20,7 @@ public final class RemoteChannelWriter extends ChannelWriter implements Outgoing
     /// has the right to write.
     private long id;
     private @Nullable ChannelOutlets outlets;
+    private boolean knowsLenientOwners;
 
     // Guarded by this: a thread that sees the outbox while it has the lock may send frames after the opening one.
     private volatile @Nullable ChannelOutbox outbox;
@@ -62,6 +64,7 @@ public final class RemoteChannelWriter extends ChannelWriter implements Outgoing
         }
         Connection connection = link.connection();
         outlets = link.outlets();
+        knowsLenientOwners = (connection.peer().features() & Features.LENIENT_OWNERS) != 0;
         outbox = new ChannelOutbox(connection, this); // before credit can arrive
         connection.send(this);
         if (endBeforeOpen != null) {
@@ -84,7 +87,8 @@ public final class RemoteChannelWriter extends ChannelWriter implements Outgoing
         if (outlets != null) {
             id = outlets.register(this);
         }
-        ChannelFrames.writeOpen(id, address, callers(), out);
+        ChannelFrames.writeOpen(
+                id, address, knowsLenientOwners ? callers() : callers().binding(_ -> false), out);
     }
 
     @Override

@@ -37,6 +37,9 @@ public final class CallersTable {
         for (Identity each : callers.identities()) {
             out.writeString(each.uri());
         }
+        for (Identity each : callers.lenient()) {
+            out.writeString(Callers.LENIENT + each.uri());
+        }
     }
 
     /// Reads what [#write] wrote, and adds the sender.
@@ -53,7 +56,7 @@ public final class CallersTable {
             buffer.position(buffer.position() + length);
             return known;
         }
-        Callers fresh = Callers.of(identities(in, buffer.position() + length), peer);
+        Callers fresh = callers(in, buffer.position() + length);
         if (chains.size() >= CHAINS_MAX) {
             chains.clear();
         }
@@ -62,18 +65,21 @@ public final class CallersTable {
         return fresh;
     }
 
-    private static List<Identity> identities(WireReader in, int end) {
+    private Callers callers(WireReader in, int end) {
         List<Identity> named = new ArrayList<>();
+        List<Identity> lenient = new ArrayList<>();
         while (in.buffer().position() < end) {
-            String uri = in.readText();
-            if (uri.isBlank() || named.size() >= Callers.IDENTITIES_MAX) {
+            String text = in.readText();
+            boolean isLenient = text.startsWith(Callers.LENIENT);
+            String uri = isLenient ? text.substring(Callers.LENIENT.length()) : text;
+            if (uri.isBlank() || named.size() + lenient.size() >= Callers.IDENTITIES_MAX) {
                 throw new WireException("HYP-WIRE-003 a caller without a name, or more than " + Callers.IDENTITIES_MAX);
             }
-            named.add(new Identity(uri));
+            (isLenient ? lenient : named).add(new Identity(uri));
         }
         if (in.buffer().position() != end) {
             throw new WireException("HYP-WIRE-001 the last caller is longer than all of them");
         }
-        return named;
+        return Callers.of(named, peer).behind(List.of(), lenient);
     }
 }

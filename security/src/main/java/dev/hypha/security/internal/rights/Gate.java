@@ -27,6 +27,16 @@ public final class Gate {
     private final BiConsumer<String, String> onRefusal;
     private final AuditLog log = new AuditLog();
 
+    /// What a call, and all that it calls in turn, needs of the owner of its work.
+    public enum Binding {
+        /// Nothing.
+        NONE,
+        /// That no rule denies it to the owner.
+        DENIALS,
+        /// The owner's rights, as those of any caller.
+        FULL
+    }
+
     /// Creates the gate of a node.
     ///
     /// @param self the identity that the node's peers see
@@ -99,31 +109,31 @@ public final class Gate {
         return all;
     }
 
-    /// Whether a call that earlier releases made with the node's rights alone needs those of some callers too. It does
-    /// under a policy with a version, or if a rule denies it. It also does if they may make this call, and a rule
-    /// denies them another that it might make in turn.
-    public boolean binds(List<Identity> callers, String function) {
+    /// How far a call that earlier releases made with the node's rights alone depends on those of its work's owner.
+    public Binding bindingOf(Identity owner, String function) {
         if (!(authorizer instanceof PolicyAuthorizer it)) {
-            return false;
+            return Binding.NONE;
         } else if (it.policy().version() >= Policy.VERSION) {
-            return true;
+            return Binding.FULL;
         }
-        Need need = Need.toCall(function).formerly(Need.NOTHING);
-        return callers.stream().anyMatch(each -> denial(each, Owner.UNKNOWN, need, true) != null)
-                || (callers.stream().anyMatch(each -> isDeniedMoreThanThisNode(it.policy(), each))
-                        && callers.stream()
-                                .allMatch(each -> denial(each, Owner.UNKNOWN, Need.toCall(function), false) == null));
+        // binds warns of a missing rule, which no later node does if the owner is left out
+        return it.policy().rules().stream().anyMatch(rule -> deniesCalls(rule, owner)) || binds(owner, function)
+                ? Binding.DENIALS
+                : Binding.NONE;
     }
 
-    private boolean isDeniedMoreThanThisNode(Policy policy, Identity caller) {
-        return policy.rules().stream()
-                .filter(rule ->
-                        rule.effect() == Rule.Effect.DENY && rule.permissions().contains(Permission.CALL))
-                .anyMatch(rule -> names(rule, caller) && !names(rule, self.get()));
+    /// Whether an owner with [Binding#DENIALS] counts as a caller of a function here. It does under a policy with a
+    /// version, or if a rule denies it the call. If it only lacks a rule, that is a warning.
+    public boolean binds(Identity owner, String function) {
+        return authorizer instanceof PolicyAuthorizer it
+                && (it.policy().version() >= Policy.VERSION
+                        || denial(owner, Owner.UNKNOWN, Need.toCall(function).formerly(Need.NOTHING), true) != null);
     }
 
-    private static boolean names(Rule rule, Identity identity) {
-        return rule.principals().stream().anyMatch(each -> each.matches(identity.uri()));
+    private static boolean deniesCalls(Rule rule, Identity identity) {
+        return rule.effect() == Rule.Effect.DENY
+                && rule.permissions().contains(Permission.CALL)
+                && rule.principals().stream().anyMatch(each -> each.matches(identity.uri()));
     }
 
     /// @param warns whether a right that only a policy with a version would require is logged

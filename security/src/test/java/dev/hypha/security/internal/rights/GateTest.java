@@ -167,16 +167,20 @@ class GateTest {
 
     @Test
     void withoutAVersionOnlyADenialBindsWorkToItsOwner() {
-        Gate plain = gate(teams(1).deny("all", rule -> rule.principals("*").functions("shop.pay")));
         Gate denying =
                 gate(teams(1).deny("one", rule -> rule.principals(ORDERS.uri()).functions("shop.pay")));
 
-        assertTrue(gate(teams(2)).binds(List.of(ORDERS), SERVE));
-        assertTrue(plain.binds(List.of(ORDERS), "shop.pay"));
-        assertFalse(plain.binds(List.of(ORDERS), SERVE), "what it calls in turn needed no rule");
-        assertTrue(denying.binds(List.of(ORDERS), SERVE), "it may call shop.pay in turn");
-        assertFalse(denying.binds(List.of(ORDERS), "shop.other"), "the lack of a rule is only a warning");
-        assertFalse(denying.binds(List.of(PAYROLL), SERVE));
+        assertEquals(Gate.Binding.FULL, gate(teams(2)).bindingOf(ORDERS, SERVE));
+        assertEquals(Gate.Binding.NONE, gate(Authorizer.ALLOW_ALL).bindingOf(ORDERS, SERVE));
+        assertEquals(Gate.Binding.DENIALS, denying.bindingOf(ORDERS, SERVE), "it may call shop.pay in turn");
+        assertTrue(gate(teams(2)).binds(ORDERS, SERVE));
+        assertTrue(denying.binds(ORDERS, "shop.pay"));
+        assertFalse(denying.binds(ORDERS, SERVE));
+        assertEquals(List.of(), warnings.warnings());
+
+        assertFalse(denying.binds(ORDERS, "shop.other"), "the lack of a rule is only a warning");
+        assertEquals(Gate.Binding.NONE, denying.bindingOf(PAYROLL, "shop.other"));
+        assertEquals(2, warnings.warnings().size(), warnings.warnings()::toString);
     }
 
     @Test

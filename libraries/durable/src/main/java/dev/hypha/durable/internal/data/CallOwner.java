@@ -36,15 +36,8 @@ public record CallOwner(List<String> callers, Optional<String> worker) {
         return Owner.ofUris(worker.map(List::of).orElse(callers));
     }
 
-    /// The name with those who have passed the request on, of whom only the last has proved its identity.
-    public Optional<String> nameWithChain() {
-        return callers.size() < 2
-                ? name()
-                : name().map(it -> it + " (through " + String.join(", ", callers.subList(1, callers.size())) + ")");
-    }
-
-    /// What lists show.
+    /// What lists and timelines show.
     public Optional<String> name() {
-        return worker.or(() -> callers.stream().findFirst());
+        return Optional.of(forPolicy().name()).filter(it -> !it.isEmpty());
     }
 }

@@ -11,6 +11,6 @@ class CallOwnerTest {
     void aSenderCannotHideBehindAnotherName() {
         CallOwner sender = new CallOwner(List.of("hypha:operator", "hypha:orders"), Optional.empty());
 
-        assertEquals(Optional.of("hypha:operator (through hypha:orders)"), sender.nameWithChain());
+        assertEquals(Optional.of("hypha:operator (through hypha:orders)"), sender.name());
     }
 }
