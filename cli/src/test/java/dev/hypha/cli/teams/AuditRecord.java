@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 /// The lines that the nodes of this process write to their record while it is open.
 public final class AuditRecord implements AutoCloseable {
     private final List<String> lines = new CopyOnWriteArrayList<>();
-    private final Logger audit = (Logger) LoggerFactory.getLogger("dev.hypha.audit");
-    private final Level levelBefore = audit.getLevel();
+    private final Logger audit;
+    private final Level levelBefore;
     private final AppenderBase<ILoggingEvent> recorder = new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
@@ -22,6 +22,13 @@ public final class AuditRecord implements AutoCloseable {
     };
 
     AuditRecord() {
+        this("dev.hypha.audit");
+    }
+
+    /// The lines of another logger.
+    AuditRecord(String logger) {
+        audit = (Logger) LoggerFactory.getLogger(logger);
+        levelBefore = audit.getLevel();
         recorder.start();
         audit.addAppender(recorder);
         audit.setLevel(Level.INFO);

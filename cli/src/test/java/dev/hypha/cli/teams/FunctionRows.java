@@ -58,14 +58,13 @@ final class FunctionRows {
             CALL       blobs        offer write finish describe read check renew
             READ_STATE blobs        list
             ADMINISTER blobs        remove
-            CALL       coordination write.rollout
+            CALL       coordination read.rollout write.rollout
             CALL       graph        serve
             CALL       ledger       read write
             READ_STATE ledger       status
             ADMINISTER ledger       govern
             READ_STATE processes    report
             CALL       rollout      check
-            READ_STATE rollout      list
             CALL       sql          columns files fragment prepare prepare-partitions prepare-query read
             READ_STATE sql          greet scan
             CALL       stream       serve

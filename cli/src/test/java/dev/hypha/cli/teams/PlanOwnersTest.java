@@ -72,10 +72,12 @@ class PlanOwnersTest {
         cluster.record()
                 .await(identity("operator") + " asks to take over the plan " + undone.id() + " of " + identity("orders")
                         + ": allowed");
-        assertEquals(identity("operator"), undone.owner());
+        Rollout taken = cluster.rollouts("operator").find("undone");
+        assertEquals(identity("operator"), taken.owner());
         assertThrows(CoordinationException.class, undone::rollBack);
-        cluster.rollouts("operator").find("undone").rollBack();
-        var _ = assertEnds(RolloutState.ROLLED_BACK, undone);
+        assertThrows(CoordinationException.class, undone::status);
+        taken.rollBack();
+        var _ = assertEnds(RolloutState.ROLLED_BACK, taken);
         assertEquals(List.of("undone fix", "undone pay"), TeamFunctions.ranIn("undone"));
     }
 

@@ -14,6 +14,7 @@ import dev.hypha.rollout.RolloutException;
 import dev.hypha.rollout.Rollouts;
 import dev.hypha.rollout.SubmissionCatalogue;
 import dev.hypha.rollout.internal.PlanActions;
+import dev.hypha.rollout.internal.PlanQuery;
 import dev.hypha.rollout.internal.PlanRequest;
 import dev.hypha.rollout.internal.TaskInput;
 import java.net.http.HttpResponse;
@@ -37,18 +38,26 @@ final class PlanRows {
             ORDER APPROVE               no  no  yes no  yes
             FORGET                      no  no  yes no  yes
             TAKE_OVER                   no  no  no  no  yes
-            list                        no  yes yes yes yes
-            status                      no  yes yes no  yes
+            LIST                        no  no  yes yes yes
+            FIND by name                no  no  yes yes yes
+            FIND                        no  yes yes yes yes
+            OWNER                       no  no  yes yes yes
+            STATUS                      no  no  yes yes yes
+            IS_ACTIVE                   no  no  yes yes yes
+            WARNINGS                    no  no  yes yes yes
+            EVENTS                      no  no  yes yes yes
+            PLAN_EVENTS                 no  no  yes yes yes
+            read the registers          no  no  no  no  yes
             write a register            no  no  no  no  yes
             take the driver's lock      no  no  no  no  yes
-            store a consumer's position no  yes yes no  yes
+            store a consumer's position no  no  no  no  yes
             """);
 
     static final Table ROUTES = new Table("""
-            GET /plans                  no  no  no  yes yes
-            GET /plans/{id}             no  no  no  yes yes
-            GET /plans/{id}/events      no  no  no  yes yes
-            GET /plans/{id}/plan-events no  no  no  yes yes
+            GET /plans                  no  no  yes yes yes
+            GET /plans/{id}             no  no  yes yes yes
+            GET /plans/{id}/events      no  no  yes yes yes
+            GET /plans/{id}/plan-events no  no  yes yes yes
             POST /plan-check            no  yes yes no  yes
             POST /plans                 no  yes yes no  yes
             POST /plans/{id}/pause      no  no  yes no  yes
@@ -75,6 +84,8 @@ final class PlanRows {
         Stream.of(PlanRequest.Kind.values())
                 .filter(kind -> kind != PlanRequest.Kind.ORDER)
                 .forEach(kind -> required.add(kind.name()));
+        Stream.of(PlanQuery.Kind.values())
+                .forEach(kind -> required.add(kind == PlanQuery.Kind.DRIVER ? "SUBMIT" : kind.name()));
         Stream.of(TaskInput.Verb.values()).forEach(verb -> required.add("ORDER " + verb));
         new SubmissionCatalogue()
                 .functions()
@@ -82,7 +93,7 @@ final class PlanRows {
                         switch (function.name()) {
                             case PlanActions.CHECK -> "DRY_RUN";
                             case PlanActions.WRITE -> "SUBMIT";
-                            case PlanActions.LIST -> "list";
+                            case PlanActions.READ -> "LIST";
                             default -> function.name();
                         }));
         return required;
@@ -102,11 +113,20 @@ final class PlanRows {
             HttpResponse<String> answer =
                     cluster.ask(caller, parts[0], parts[1].replace("{id}", id), hasBody ? body : "");
             assertTrue(Set.of(200, 403, 409).contains(answer.statusCode()), answer.body());
-            return answer.statusCode() != 403;
+            return answer.statusCode() != 403
+                    && (!request.equals("GET /plans") || answer.body().contains(id));
         }
         try {
+            if (request.equals("LIST")) {
+                return cluster.rollouts(caller).listWithOwners().stream()
+                        .anyMatch(it -> it.plan().id().equals(id) && it.owner().equals(identity("orders")));
+            }
             send(request, caller, plan, id);
         } catch (RolloutException e) {
+            if (request.equals("FIND by name")) {
+                assertEquals(RolloutException.Kind.UNKNOWN, e.kind(), e.getMessage());
+                return false;
+            }
             assertEquals(RolloutException.Kind.REFUSED, e.kind(), e.getMessage()); // by the state of the plan
         } catch (CoordinationException e) {
             assertEquals(CoordinationException.Kind.DENIED, e.kind(), e.getMessage());
@@ -131,10 +151,16 @@ final class PlanRows {
             case "ORDER APPROVE" -> rollouts.find(id).approve();
             case "FORGET" -> rollouts.find(id).forget();
             case "TAKE_OVER" -> rollouts.find(id).takeOver();
-            case "list" ->
-                assertEquals(
-                        identity("orders"), rollouts.listWithOwners().getFirst().owner());
-            case "status" -> rollouts.find(id).status();
+            case "FIND by name" -> rollouts.find(id.substring(0, id.indexOf('-')));
+            case "FIND" -> rollouts.find(id);
+            case "OWNER" -> rollouts.find(id).owner();
+            case "STATUS" -> rollouts.find(id).status();
+            case "IS_ACTIVE" -> rollouts.find(id).await();
+            case "WARNINGS" -> rollouts.find(id).warnings();
+            case "EVENTS" -> rollouts.find(id).events(0);
+            case "PLAN_EVENTS" -> rollouts.find(id).planEvents(0);
+            case "read the registers" ->
+                coordination.registers("rollout", Object.class).get("state/plan/" + id);
             case "write a register" ->
                 coordination.registers("rollout", String.class).delete("owner/" + id, Condition.always());
             case "take the driver's lock" ->

@@ -3,6 +3,7 @@ package dev.hypha.cli.teams;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.durable.Durable;
+import dev.hypha.rollout.Rollouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,6 +38,11 @@ final class TeamFunctions {
 
     @DistributedFunction(name = "shop.Orders.pack", idempotent = true)
     static void pack() {}
+
+    @DistributedFunction(name = "shop.Orders.plans", idempotent = true)
+    static String plans() throws InterruptedException {
+        return Rollouts.of(TaskContext.current().runtime()).list().toString();
+    }
 
     /// Runs until it is cancelled.
     @DistributedFunction(name = "shop.Orders.hold")

@@ -13,6 +13,9 @@ import dev.hypha.cli.LiveCluster;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
+import dev.hypha.stream.StreamCluster;
+import dev.hypha.stream.StreamStatus;
+import dev.hypha.stream.SubmittedStream;
 import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -74,6 +77,20 @@ class TeamsGuideTest {
                 Failure.Denied.class,
                 assertInstanceOf(Outcome.Failed.class, direct).failure());
         assertEquals(List.of(), TeamFunctions.ranIn("order-3"));
+    }
+
+    /// The master sees the program of another worker as a caller, which needs `cancel` for the work of others.
+    @Test
+    void theProgramOfAWorkerControlsTheWorkOfTeams() throws Exception {
+        String id = StreamCluster.submit(cluster.client("orders"), cluster.stream("ticks", "orders"))
+                .id();
+        ClusterRuntime helper = cluster.node("helper");
+        SubmittedStream stream = StreamCluster.find(helper, id).orElseThrow();
+        stream.cancel();
+        assertEquals(
+                StreamStatus.State.CANCELLED,
+                Await.value(stream::status, it -> it.state().isEnd()).state());
+        helper.close();
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.hypha.cli.teams;
 
 import static dev.hypha.cli.teams.TeamCluster.identity;
+import static dev.hypha.cli.teams.TeamCluster.rule;
 import static dev.hypha.cli.teams.TeamPlans.calling;
 import static dev.hypha.cli.teams.TeamPlans.waiting;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,7 +25,9 @@ import dev.hypha.rollout.internal.PlanReader;
 import dev.hypha.rollout.internal.PlanRecord;
 import dev.hypha.rollout.internal.PlanStore;
 import dev.hypha.rollout.internal.PlanWriter;
+import dev.hypha.rollout.internal.StatusReader;
 import dev.hypha.security.Identity;
+import dev.hypha.security.internal.rights.Gate;
 import dev.hypha.security.internal.rights.Owner;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +51,11 @@ class UnversionedPolicyTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         cluster = new TeamCluster(folder);
-        cluster.follow(cluster.guide().replace("version: 2\n", "") + TeamPlans.NO_PAY);
+        cluster.follow(cluster.guide().replace("version: 2\n", "")
+                + TeamPlans.NO_PAY
+                + rule("allow", "finance", "functions: ['dev.hypha.*rollout*']")
+                + rule("allow", "partner", "functions: [dev.hypha.coordination.read.rollout]")
+                + rule("deny", "partner", "permissions: [read-state]"));
         worker = cluster.nodeWithStores();
     }
 
@@ -77,6 +85,41 @@ class UnversionedPolicyTest {
                 List.of("denied"), cluster.rollouts("payroll").find("denied").cancel());
         assertThrows(CoordinationException.class, cluster.rollouts("payroll").find("denied")::takeOver);
         assertEquals(List.of(), TeamFunctions.ranIn("denied"));
+    }
+
+    @Test
+    void aTeamSeesThePlansOfOthersWithAWarning() throws Exception {
+        String id = cluster.rollouts("orders").submit(waiting("seen")).id();
+        Rollouts finance = cluster.rollouts("finance");
+        String rule = "['" + identity("finance") + "'], permissions: [read-state]";
+        try (AuditRecord warnings = new AuditRecord(Gate.class.getName())) {
+            var _ = finance.submit(waiting("own")).status();
+            assertEquals(List.of(), warnings.with(rule));
+            assertHas(finance.list().toString(), id);
+            warnings.await(rule);
+        }
+        assertEquals(identity("orders"), finance.find("seen").owner());
+        assertEquals(200, cluster.ask("finance", "GET", "/plans/seen", "").statusCode());
+        assertEquals(
+                200, cluster.ask("finance", "GET", "/registers/rollout", "").statusCode());
+    }
+
+    /// The clients of earlier releases read even their own plans from the registers.
+    @Test
+    void theRegistersNeedNoReadState() throws Exception {
+        String id = cluster.rollouts("orders").submit(waiting("read")).id();
+        assertEquals(
+                id,
+                new StatusReader(new PlanStore(cluster.coordination("payroll")), id)
+                        .status()
+                        .plan()
+                        .id());
+        assertEquals(
+                id,
+                new StatusReader(new PlanStore(cluster.coordination("partner")), id)
+                        .status()
+                        .plan()
+                        .id());
     }
 
     @Test

@@ -4,12 +4,8 @@ import dev.hypha.Call;
 import dev.hypha.CallFailedException;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
-import dev.hypha.NodeInfo;
-import dev.hypha.Placement;
-import dev.hypha.Toleration;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.rollout.internal.PlanAnswer;
-import dev.hypha.rollout.internal.PlanOwners;
 import dev.hypha.rollout.internal.PlanRequest;
 import dev.hypha.rollout.internal.PlanStore;
 import dev.hypha.rollout.internal.Texts;
@@ -23,7 +19,7 @@ record PlanRequests(DistributedRuntime runtime, PlanStore planStore, PlanRequest
         Optional<String> answer = Optional.empty();
         if (!staysHere(request)) {
             Call<String> call = SubmissionCalls.requestHere(Texts.json(request));
-            answer = request.needsDriver() ? askDriver(call) : askWorkers(call, false);
+            answer = request.needsDriver() ? askDriver(call) : askWorkers(call);
         }
         return Texts.read(answer.isPresent() ? answer.get() : new PlanDesk(runtime, request).carryOut(false), result);
     }
@@ -36,42 +32,30 @@ record PlanRequests(DistributedRuntime runtime, PlanStore planStore, PlanRequest
                         : runtime.self().runsCalls());
     }
 
-    /// Reads the registers, or asks a worker if only `read-state` allows the list.
-    List<OwnedPlan> list() throws InterruptedException {
-        try {
-            return new PlanOwners(planStore).list();
-        } catch (CoordinationException e) {
-            if (e.kind() != CoordinationException.Kind.DENIED) {
-                throw e;
-            }
-            return List.of(
-                    Texts.read(askWorkers(SubmissionCalls.listHere(), true).orElseThrow(() -> e), OwnedPlan[].class));
-        }
+    PlanQueries queries() {
+        return new PlanQueries(runtime, planStore, sender);
     }
 
     /// Returns empty if the driver does not take such requests.
     private Optional<String> askDriver(Call<String> call) throws InterruptedException {
-        return new Submission(runtime, planStore)
+        return new Submission(queries())
                 .askDriver(call, Submission::isNotServed)
                 .map(PlanRequests::resultOf);
     }
 
     /// Returns empty if no worker takes the request. The driver comes last: orders are often given because it hangs.
-    private Optional<String> askWorkers(Call<String> call, boolean isRepeatable) throws InterruptedException {
-        Optional<NodeId> driver = isRepeatable ? Optional.empty() : planStore.lastDriver();
-        List<NodeId> workers = runtime.nodes().stream()
-                .filter(node -> node.runsCalls() && node.state() == NodeInfo.State.ACTIVE)
-                .map(NodeInfo::id)
+    private Optional<String> askWorkers(Call<String> call) throws InterruptedException {
+        Optional<NodeId> driver = queries().lastDriver();
+        List<NodeId> workers = Submission.activeWorkers(runtime).stream()
                 .sorted(Comparator.comparing(id -> driver.equals(Optional.of(id))))
                 .toList();
         for (NodeId worker : workers) {
-            Placement placement =
-                    Placement.onNode(worker).tolerating(Toleration.everything()).orReject();
             try {
-                return Optional.of(resultOf(runtime.spawn(call.on(placement).within(Submission.TIMEOUT))
-                        .join()));
+                return Optional.of(resultOf(
+                        runtime.spawn(call.on(Submission.onlyOn(worker)).within(Submission.TIMEOUT))
+                                .join()));
             } catch (CallFailedException e) {
-                if (e.failure().mayHaveRun() && !isRepeatable) {
+                if (e.failure().mayHaveRun()) {
                     throw new CoordinationException(
                             CoordinationException.Kind.UNAVAILABLE,
                             "node " + worker

@@ -2,11 +2,8 @@ package dev.hypha.rollout;
 
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Subscription;
-import dev.hypha.rollout.internal.EventFeed;
-import dev.hypha.rollout.internal.PlanOwners;
+import dev.hypha.rollout.internal.PlanQuery;
 import dev.hypha.rollout.internal.PlanRequest;
-import dev.hypha.rollout.internal.PlanStore;
-import dev.hypha.rollout.internal.StatusReader;
 import dev.hypha.rollout.internal.TaskInput;
 import dev.hypha.rollout.internal.TaskInput.Verb;
 import dev.hypha.rollout.internal.Texts;
@@ -17,14 +14,14 @@ import java.util.function.Consumer;
 /// A submitted plan. Immutable and thread safe.
 ///
 /// An order goes to all tasks that accept it, and returns their tenants. If none does, a [RolloutException] gives the
-/// reasons. Orders need no driver. A running task first completes its stage. If the policy refuses an order, as it
-/// may for the plan of another owner, a `CoordinationException` of the kind `DENIED` is thrown.
+/// reasons. Orders need no driver. A running task first completes its stage. If the policy refuses an order or a
+/// read, as it may for the plan of another owner, a `CoordinationException` of the kind `DENIED` is thrown.
 public final class Rollout {
     private static final long POLL_MILLIS_MAX = 500;
     private static final int NAME_LENGTH_MAX = 100;
 
     private final PlanRequests requests;
-    private final PlanStore planStore;
+    private final PlanQueries queries;
     private final String id;
     private final Set<String> tenants;
     private final boolean overwrite;
@@ -37,7 +34,7 @@ public final class Rollout {
     private Rollout(PlanRequests requests, String id, Set<String> tenants, boolean overwrite, String by) {
         this.by = Texts.cut(by, NAME_LENGTH_MAX);
         this.requests = requests;
-        this.planStore = requests.planStore();
+        this.queries = requests.queries();
         this.id = id;
         this.tenants = tenants;
         this.overwrite = overwrite;
@@ -145,21 +142,21 @@ public final class Rollout {
     ///
     /// @return an identity; empty if an earlier release has stored the plan without one
     public String owner() throws InterruptedException {
-        return new PlanOwners(planStore).of(id).name();
+        return queries.ask(PlanQuery.Kind.OWNER, id, String.class);
     }
 
     /// Reads the state of the plan.
     ///
     /// @return all its tasks
     public PlanStatus status() throws InterruptedException {
-        return new StatusReader(planStore, id).status();
+        return queries.ask(PlanQuery.Kind.STATUS, id, PlanStatus.class);
     }
 
     /// Reads what the driver has warned of at submission.
     ///
     /// @return a sentence for each thing that is allowed, but often a mistake
     public List<String> warnings() throws InterruptedException {
-        return new StatusReader(planStore, id).warnings();
+        return List.of(queries.ask(PlanQuery.Kind.WARNINGS, id, String[].class));
     }
 
     /// Waits until the plan needs an order to continue, or has ended. It keeps waiting while the cluster has no
@@ -169,7 +166,7 @@ public final class Rollout {
     public PlanStatus await() throws InterruptedException {
         for (long pause = 2; ; pause = Math.min(POLL_MILLIS_MAX, pause + pause / 2)) {
             try {
-                if (!new StatusReader(planStore, id).isActive()) {
+                if (!queries.ask(PlanQuery.Kind.IS_ACTIVE, id, Boolean.class)) {
                     return status();
                 }
             } catch (CoordinationException e) {
@@ -186,7 +183,7 @@ public final class Rollout {
     /// @param after the position of the last known event; 0 for all
     /// @return in order
     public List<RolloutEvent> events(long after) throws InterruptedException {
-        return EventFeed.ofTasks(planStore, id + "/").after(after);
+        return List.of(queries.ask(PlanQuery.Kind.EVENTS, id, after, RolloutEvent[].class));
     }
 
     /// Reports the events of the plan's tasks as they happen, each once.
@@ -195,7 +192,7 @@ public final class Rollout {
     /// @param listener called on a thread of its own
     /// @return ends the reports when it is closed
     public Subscription watch(long after, Consumer<RolloutEvent> listener) {
-        return EventFeed.ofTasks(planStore, id + "/").watch(after, listener);
+        return queries.watchEvents(id, after, listener);
     }
 
     /// Reads the events of the plan as a whole. The one for its latest state may come shortly after [#await] returns.
@@ -203,7 +200,7 @@ public final class Rollout {
     /// @param after the position of the last known event; 0 for all
     /// @return in order; the last 100 are kept
     public List<PlanEvent> planEvents(long after) throws InterruptedException {
-        return EventFeed.ofPlans(planStore, id + "/").after(after);
+        return List.of(queries.ask(PlanQuery.Kind.PLAN_EVENTS, id, after, PlanEvent[].class));
     }
 
     /// Reports the events of the plan as a whole as they happen, each once.
@@ -212,6 +209,6 @@ public final class Rollout {
     /// @param listener called on a thread of its own
     /// @return ends the reports when it is closed
     public Subscription watchPlanEvents(long after, Consumer<PlanEvent> listener) {
-        return EventFeed.ofPlans(planStore, id + "/").watch(after, listener);
+        return queries.watchPlanEvents(id, after, listener);
     }
 }

@@ -6,6 +6,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.rollout.internal.EventFeed;
+import dev.hypha.rollout.internal.PlanQuery;
 import dev.hypha.rollout.internal.PlanReader;
 import dev.hypha.rollout.internal.PlanRequest;
 import dev.hypha.rollout.internal.PlanRules;
@@ -54,8 +55,8 @@ public final class Rollouts {
                 new PlanRequest.Sender(requests.sender().user(), Optional.of(timeout)));
     }
 
-    /// Returns a view for a user whom this program has authenticated, as the console does. Its dry runs, submissions
-    /// and orders need the rights of both, and the user owns the plans that it submits.
+    /// Returns a view for a user whom this program has authenticated, as the console does. Its requests need the
+    /// rights of both, and the user owns the plans that it submits. Consumers have the rights of this program.
     ///
     /// @param user the identity that the policy's rules match
     /// @return the view
@@ -133,29 +134,30 @@ public final class Rollouts {
 
     /// Finds a plan.
     ///
-    /// @param plan its id, or its name if no other plan has it
+    /// @param plan its id, or its name if no other plan that the caller may see has it
     /// @return its handle
     public Rollout find(String plan) throws InterruptedException {
-        return handle(planStore.idOf(plan));
+        return handle(requests.queries().ask(PlanQuery.Kind.FIND, plan, String.class));
     }
 
-    /// Lists the plans.
+    /// Lists the plans that the caller may see.
     ///
     /// @return the latest first
     public List<PlanSummary> list() throws InterruptedException {
         return listWithOwners().stream().map(OwnedPlan::plan).toList();
     }
 
-    /// Lists the plans with their owners.
+    /// Lists the same plans with their owners.
     ///
     /// @return the latest first
     public List<OwnedPlan> listWithOwners() throws InterruptedException {
-        return requests.list();
+        return List.of(requests.queries().ask(PlanQuery.Kind.LIST, "", OwnedPlan[].class));
     }
 
     /// Passes the events of all tasks to a consumer, in order. Of all nodes that use the name, one is elected. Its
     /// position is stored after each event, so after a crash or an exception one event may come again: store
-    /// [RolloutEvent#id] together with the effect, and skip an id that is there.
+    /// [RolloutEvent#id] together with the effect, and skip an id that is there. A client must have the right to
+    /// see the plans of all owners.
     ///
     /// @param name the name of the consumer
     /// @param consumer called on a thread of its own

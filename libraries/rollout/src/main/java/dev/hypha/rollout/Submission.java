@@ -10,15 +10,13 @@ import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.Toleration;
 import dev.hypha.annotations.DistributedFunction;
-import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.rollout.internal.PlanActions;
 import dev.hypha.rollout.internal.PlanAnswer;
-import dev.hypha.rollout.internal.PlanOwners;
+import dev.hypha.rollout.internal.PlanQuery;
 import dev.hypha.rollout.internal.PlanReader;
 import dev.hypha.rollout.internal.PlanRequest;
-import dev.hypha.rollout.internal.PlanStore;
 import dev.hypha.rollout.internal.StepRights;
 import dev.hypha.rollout.internal.Texts;
 import dev.hypha.security.internal.rights.Owner;
@@ -33,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// The functions of rollouts, and the way to a driver. Only drivers know the steps and settings of the application.
 ///
 /// The processor names the public `SubmissionCatalogue` after this class, so it keeps its name and package.
-record Submission(DistributedRuntime runtime, PlanStore planStore) {
+record Submission(PlanQueries queries) {
     /// The suffix of a dry run that shows secrets. It is no argument of its own, so that earlier drivers can be asked.
     static final String WITH_SECRETS = "unmasked";
 
@@ -49,7 +47,7 @@ record Submission(DistributedRuntime runtime, PlanStore planStore) {
     @DistributedFunction(name = PlanActions.CHECK, idempotent = true)
     static String checkHere(String plan, String suffix, boolean preview) {
         NodeBridge node = NodeBridge.of(TaskContext.current().runtime());
-        StepRights rights = new StepRights(node, node.gate().ownerOf(PlanDesk.callers()));
+        StepRights rights = new StepRights(node, node.gate().ownerOf(PlanGuard.callers()));
         return Texts.json(rights.create(() -> driverHere().check(new Plan(plan), suffix, preview)));
     }
 
@@ -66,14 +64,15 @@ record Submission(DistributedRuntime runtime, PlanStore planStore) {
         return Texts.json(PlanAnswer.of(() -> desk.carryOut(true)));
     }
 
-    /// Lists the plans, without their steps and settings.
+    /// Answers a [PlanQuery].
     ///
     /// @return a [PlanAnswer]
-    @DistributedFunction(name = PlanActions.LIST, idempotent = true)
-    static String listHere() throws InterruptedException {
-        PlanOwners owners = new PlanOwners(
-                new PlanStore(Coordination.of(TaskContext.current().runtime())));
-        return Texts.json(PlanAnswer.of(() -> Texts.json(owners.list())));
+    @DistributedFunction(name = PlanActions.READ, idempotent = true)
+    static String queryHere(String json) throws InterruptedException {
+        PlanQuery query = Texts.read(json, PlanQuery.class);
+        DistributedRuntime runtime = TaskContext.current().runtime();
+        QueryDesk desk = new QueryDesk(query.sender().planStoreOf(runtime), new PlanGuard(runtime, query.sender()));
+        return Texts.json(PlanAnswer.of(() -> Texts.json(desk.answer(query))));
     }
 
     private static RolloutDriver driverHere() {
@@ -84,6 +83,7 @@ record Submission(DistributedRuntime runtime, PlanStore planStore) {
 
     /// @param submitter counts if this node drives; another driver knows the callers itself
     PlanReader.Checked check(Plan plan, String suffix, boolean preview, Owner submitter) throws InterruptedException {
+        DistributedRuntime runtime = queries.runtime();
         Optional<RolloutDriver> own = RolloutService.of(runtime).driver();
         PlanReader.Checked checked = own.isPresent()
                 ? new StepRights(NodeBridge.of(runtime), submitter)
@@ -104,6 +104,17 @@ record Submission(DistributedRuntime runtime, PlanStore planStore) {
         return checked;
     }
 
+    static List<NodeId> activeWorkers(DistributedRuntime runtime) {
+        return runtime.nodes().stream()
+                .filter(node -> node.runsCalls() && node.state() == NodeInfo.State.ACTIVE)
+                .map(NodeInfo::id)
+                .toList();
+    }
+
+    static Placement onlyOn(NodeId worker) {
+        return Placement.onNode(worker).tolerating(Toleration.everything()).orReject();
+    }
+
     /// Whether a node is of an earlier release, or the policy does not let the caller ask it.
     static boolean isNotServed(Failure failure) {
         return failure instanceof Failure.Denied || failure.code().equals("HYP-CALL-008");
@@ -113,9 +124,10 @@ record Submission(DistributedRuntime runtime, PlanStore planStore) {
     ///
     /// @param givesUp the failures for which the result is empty
     Optional<String> askDriver(Call<String> call, Predicate<Failure> givesUp) throws InterruptedException {
+        DistributedRuntime runtime = queries.runtime();
         String why = "no node has ever driven; set rollout.drive on a worker";
         for (long begun = System.nanoTime(); System.nanoTime() - begun < SEARCH.toNanos(); Thread.sleep(200)) {
-            Optional<NodeId> driver = planStore.lastDriver();
+            Optional<NodeId> driver = queries.lastDriver();
             if (driver.isEmpty()) {
                 continue;
             }

@@ -11,7 +11,6 @@ import dev.hypha.security.Permission;
 import dev.hypha.security.internal.rights.Action;
 import dev.hypha.security.internal.rights.Gate;
 import dev.hypha.security.internal.rights.Need;
-import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.transport.PeerInfo;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,11 @@ record Admission(Gate gate) {
     private static final Need ADMINISTER = Need.of(Permission.ADMINISTER, PREFIX + "operate");
     private static final Need ADMINISTER_PLANS =
             Need.of(Permission.ADMINISTER, PREFIX + "write." + PlanRegisters.SPACE);
-    private static final Need LIST_PLANS = Need.of(Permission.READ_STATE, "dev.hypha.rollout.list");
+    private static final Need READ_PLANS = Need.toCall(PREFIX + "read." + PlanRegisters.SPACE);
+    private static final Need SEE_ALL_PLANS = Need.of(Permission.READ_STATE, PREFIX + "read." + PlanRegisters.SPACE);
+
+    /// Clients of earlier releases need the registers for their own plans too, so `read-state` only stands in.
+    private static final Need USE_ALL_PLANS = new Need(SEE_ALL_PLANS.choices(), Optional.of(Need.NOTHING), true);
 
     /// Returns why a request is refused, or empty.
     Optional<String> denial(PeerInfo from, Request request) {
@@ -53,7 +56,7 @@ record Admission(Gate gate) {
                 admit(from, Action.change("release", "the lock '" + lock + "' by force"), ADMINISTER);
             case Request.Propose(var _, Command command, var _) -> denialOfWrite(from, command);
             case Request.Read(Query.Turn turn, var _) -> denialOfUse(from, "write", turn.space(), ADMINISTER);
-            case Request.Read(Query query, var _) -> denialOfRead(from, query.space());
+            case Request.Read(Query query, var _) -> denialOfRead(from, query);
         };
     }
 
@@ -84,15 +87,13 @@ record Admission(Gate gate) {
         return gate.admit(List.of(from.identity()), action);
     }
 
-    private Optional<String> denialOfRead(PeerInfo from, String space) {
-        // The list of plans tries the registers first, and then gets it from a worker. That is no refusal to record.
-        if (space.equals(PlanRegisters.SPACE)
-                && !from.hello().runsCalls()
-                && !allows(from, Need.toCall(PREFIX + "read." + space))
-                && allows(from, LIST_PLANS)) {
-            return Optional.of(from.identity() + " may list the plans, but may not call " + PREFIX + "read." + space);
+    private Optional<String> denialOfRead(PeerInfo from, Query query) {
+        if (query.equals(PlanRegisters.PROBE) && !from.hello().runsCalls()) {
+            return allows(from, READ_PLANS) && allows(from, SEE_ALL_PLANS)
+                    ? Optional.empty()
+                    : Optional.of(from.identity() + " may not read the registers of all plans");
         }
-        return denialOfUse(from, "read", space, READ_STATE);
+        return denialOfUse(from, "read", query.space(), READ_STATE);
     }
 
     private Optional<String> denialOfUse(PeerInfo from, String verb, String space, Need forSystem) {
@@ -100,9 +101,9 @@ record Admission(Gate gate) {
             return Optional.empty();
         }
         Need need = space.equals(Spaces.SYSTEM) ? forSystem : Need.toCall(PREFIX + verb + "." + space);
+        Action action = Action.read(verb, "the space " + space).needs(need);
         return gate.admit(
-                List.of(from.identity()),
-                new Action(Action.Kind.READ, verb, "the space " + space, Owner.UNKNOWN, List.of(need)));
+                List.of(from.identity()), space.equals(PlanRegisters.SPACE) ? action.needs(USE_ALL_PLANS) : action);
     }
 
     private Optional<String> admit(PeerInfo from, Action action, Need ofClients) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.coordination.Condition;
 import dev.hypha.coordination.Write;
 import dev.hypha.coordination.internal.state.Command;
+import dev.hypha.coordination.internal.state.Query;
 import dev.hypha.security.Identity;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
 /// These rules are here because a member need not have the library of rollouts.
 final class PlanRegisters {
     static final String SPACE = "rollout";
+
+    /// How a client asks whether it may read all plans here, before it turns to a worker. A no is not recorded.
+    static final Query PROBE = new Query.Get(SPACE, "probe");
 
     private static final String PLANS = "state/plan/";
     private static final String OWNERS = "owner/";

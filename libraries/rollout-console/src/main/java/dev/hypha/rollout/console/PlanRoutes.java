@@ -31,8 +31,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/// The routes of rollouts. A user needs the same rights for changes as a client of the cluster would.
+/// The routes of rollouts. A user needs the same rights as a client of the cluster would.
 record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
+    private static final String READ = "dev.hypha.coordination.read.rollout";
     private static final String WRITE = "dev.hypha.coordination.write.rollout";
     private static final String CHECK = "dev.hypha.rollout.check";
     private static final QueryParameter<String> TENANT =
@@ -92,6 +93,7 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
     List<Route> routes() {
         return List.of(
                 Route.get("/plans", "Lists the plans of rollouts, the latest first.")
+                        .forAnyUser()
                         .query(QueryParameter.LIMIT)
                         .answers(PlanList.class, translated(this::list)),
                 Route.post("/plans", "Starts a plan, in YAML or JSON.")
@@ -105,12 +107,15 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
                         .query(SHOW)
                         .answers(CheckedPlan.class, translated(this::check)),
                 Route.get("/plans/{id}", "Returns the tasks of a plan with their stages.")
+                        .forAnyUser()
                         .query(TENANT, QueryParameter.LIMIT)
                         .answers(PlanStatus.class, translated(this::status)),
                 Route.get("/plans/{id}/events", "Returns the events of a plan's tasks.")
+                        .forAnyUser()
                         .query(AFTER, QueryParameter.LIMIT)
                         .answers(PlanEvents.class, translated(this::eventsOf)),
                 Route.get("/plans/{id}/plan-events", "Returns the events of a plan as a whole.")
+                        .forAnyUser()
                         .query(AFTER, QueryParameter.LIMIT)
                         .answers(WholePlanEvents.class, translated(this::planEventsOf)),
                 order("pause", "Pauses tasks after their current stage.", (rollout, _) -> rollout.pause()),
@@ -133,7 +138,7 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
     }
 
     private PlanList list(ApiRequest request) throws InterruptedException {
-        List<OwnedPlan> all = rollouts.listWithOwners();
+        List<OwnedPlan> all = seenBy(request).listWithOwners();
         return new PlanList(
                 all.stream()
                         .limit(request.get(QueryParameter.LIMIT))
@@ -152,19 +157,20 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
     }
 
     private SubmittedPlan submit(ApiRequest request) throws InterruptedException {
-        Rollout rollout = as(request)
+        Rollout submitted = as(request)
                 .submit(
                         new Plan(request.text()),
                         request.idempotencyKey()
                                 .orElseGet(() -> UUID.randomUUID().toString()));
-        record(request, rollout, "submitted");
+        record(request, submitted, "submitted");
+        Rollout rollout = asConsole(submitted);
         PlanSummary it = rollout.status().plan();
         return new SubmittedPlan(it.id(), it.name(), it.submitted(), it.state(), it.tasks(), rollout.warnings());
     }
 
     /// If the limit leaves tasks out, it keeps those that run or need an order.
     private PlanStatus status(ApiRequest request) throws InterruptedException {
-        PlanStatus all = rollouts.find(request.path("id")).status();
+        PlanStatus all = seenBy(request).find(request.path("id")).status();
         String part = request.get(TENANT).toLowerCase(Locale.ROOT);
         Set<String> kept = all.tasks().stream()
                 .filter(task -> task.tenant().toLowerCase(Locale.ROOT).contains(part))
@@ -185,7 +191,7 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
 
     private PlanEvents eventsOf(ApiRequest request) throws InterruptedException {
         List<RolloutEvent> some =
-                page(request, rollouts.find(request.path("id")).events(request.get(AFTER)));
+                page(request, seenBy(request).find(request.path("id")).events(request.get(AFTER)));
         return new PlanEvents(
                 some,
                 some.isEmpty()
@@ -194,7 +200,8 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
     }
 
     private WholePlanEvents planEventsOf(ApiRequest request) throws InterruptedException {
-        List<PlanEvent> some = page(request, rollouts.find(request.path("id")).planEvents(request.get(AFTER)));
+        List<PlanEvent> some =
+                page(request, seenBy(request).find(request.path("id")).planEvents(request.get(AFTER)));
         return new WholePlanEvents(
                 some,
                 some.isEmpty()
@@ -237,7 +244,7 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
 
     private PlanSummary forget(ApiRequest request) throws InterruptedException {
         Rollout rollout = as(request).find(request.path("id"));
-        PlanSummary last = rollout.status().plan();
+        PlanSummary last = asConsole(rollout).status().plan();
         rollout.forget();
         record(request, rollout, "deleted");
         return last;
@@ -247,7 +254,28 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
         Rollout rollout = as(request).find(request.path("id"));
         rollout.takeOver();
         record(request, rollout, "took over");
-        return ListedPlan.of(new OwnedPlan(rollout.status().plan(), rollout.owner()));
+        Rollout taken = asConsole(rollout);
+        return ListedPlan.of(new OwnedPlan(taken.status().plan(), taken.owner()));
+    }
+
+    /// For the answer to a change, which needs no further right.
+    private Rollout asConsole(Rollout rollout) throws InterruptedException {
+        return rollouts.find(rollout.id());
+    }
+
+    /// For a user without `read-state`, a worker says which plans are its own.
+    private Rollouts seenBy(ApiRequest request) {
+        try {
+            request.user().require(Permission.READ_STATE, READ);
+            return rollouts;
+        } catch (ApiException denied) {
+            try {
+                request.user().require(Permission.CALL, READ);
+                return as(request);
+            } catch (ApiException alsoDenied) {
+                throw denied;
+            }
+        }
     }
 
     private Rollouts as(ApiRequest request) {

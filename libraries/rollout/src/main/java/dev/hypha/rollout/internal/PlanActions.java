@@ -15,8 +15,8 @@ public final class PlanActions {
     /// releases write the registers, so one rule serves both.
     public static final String WRITE = "dev.hypha.coordination.write." + PlanStore.SPACE;
 
-    /// The function that lists plans for those who have only `read-state`.
-    public static final String LIST = "dev.hypha.rollout.list";
+    /// The function that shows plans to clients. Like [#WRITE], it has the name of the right for the registers.
+    public static final String READ = "dev.hypha.coordination.read." + PlanStore.SPACE;
 
     private PlanActions() {}
 
@@ -26,6 +26,14 @@ public final class PlanActions {
     public static Action check(boolean isSent) {
         Need need = Need.toCall(CHECK);
         return Action.read("check", "a plan").needs(isSent ? need : need.formerly(Need.NOTHING));
+    }
+
+    public static Action see(String plan, Owner owner) {
+        return Action.read("see", named(plan)).of(owner).needs(Need.toSee(READ).formerly(Need.NOTHING));
+    }
+
+    public static Action seeAll() {
+        return Action.read("see", "all plans").needs(Need.of(Permission.READ_STATE, READ));
     }
 
     public static Action submit(String plan) {

@@ -7,9 +7,11 @@ import dev.hypha.coordination.Write;
 import dev.hypha.rollout.OwnedPlan;
 import dev.hypha.rollout.PlanSummary;
 import dev.hypha.security.internal.rights.Owner;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /// The owners of plans. Each has a register beside its plan, because the plan's revision is its place in the queue,
 /// which a new owner must not change. Only workers write an owner; coordination names a client that stores a plan
@@ -37,17 +39,22 @@ public record PlanOwners(PlanStore planStore) {
                 .orElse(Owner.UNKNOWN);
     }
 
-    /// All plans, the latest first.
-    public List<OwnedPlan> list() throws InterruptedException {
+    /// The plans, the latest first.
+    ///
+    /// @param shows receives the id and the owner of each
+    public List<OwnedPlan> list(BiPredicate<String, Owner> shows) throws InterruptedException {
         List<PlanSummary> plans = planStore.summaries();
         Map<String, Versioned<Stored>> owners = registers().list(PREFIX).all();
-        return plans.stream()
-                .map(plan -> new OwnedPlan(
-                        plan,
-                        Optional.ofNullable(owners.get(PREFIX + plan.id()))
-                                .map(stored -> stored.value().owner().name())
-                                .orElse("")))
-                .toList();
+        List<OwnedPlan> shown = new ArrayList<>();
+        for (PlanSummary plan : plans) {
+            Owner owner = Optional.ofNullable(owners.get(PREFIX + plan.id()))
+                    .map(stored -> stored.value().owner())
+                    .orElse(Owner.UNKNOWN);
+            if (shows.test(plan.id(), owner)) {
+                shown.add(new OwnedPlan(plan, owner.name()));
+            }
+        }
+        return shown;
     }
 
     public void set(String plan, Owner owner) throws InterruptedException {

@@ -1,5 +1,7 @@
 package dev.hypha.rollout.internal;
 
+import dev.hypha.DistributedRuntime;
+import dev.hypha.coordination.Coordination;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +36,12 @@ public record PlanRequest(
     /// @param timeout for each request to coordination
     public record Sender(Optional<String> user, Optional<Duration> timeout) {
         public static final Sender ITSELF = new Sender(Optional.empty(), Optional.empty());
+
+        /// The registers, with this timeout.
+        public PlanStore planStoreOf(DistributedRuntime runtime) {
+            Coordination coordination = Coordination.of(runtime);
+            return new PlanStore(timeout.map(coordination::within).orElse(coordination));
+        }
 
         public PlanRequest ofText(Kind kind, String text, String suffix) {
             return new PlanRequest(1, kind, text, suffix, Optional.empty(), Set.of(), this);

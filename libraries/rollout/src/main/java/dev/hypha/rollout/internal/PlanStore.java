@@ -41,6 +41,7 @@ public final class PlanStore {
     static final String PHASES = "phase/";
     static final String GOOD = "good/";
     static final String HEARTBEAT = "heartbeat";
+    private static final String PROBE = "probe";
     private static final String RESERVED = "reserved-bytes";
 
     /// For all plans and tasks: half of a space. The events take most of the rest.
@@ -109,9 +110,26 @@ public final class PlanStore {
         return states.get(PLANS + id).isPresent();
     }
 
-    /// The id of the plan that [#plan] finds.
-    public String idOf(String idOrName) throws InterruptedException {
-        return plan(idOrName).value().id();
+    /// The ids of the plans with an id or a name. The plan with that id comes first.
+    public List<String> idsOf(String idOrName) throws InterruptedException {
+        return states.list(PLANS + idOrName).all().values().stream()
+                .flatMap(stored -> stored.value().plan().stream())
+                .filter(plan -> plan.id().equals(idOrName) || plan.name().equals(idOrName))
+                .map(PlanRecord::id)
+                .toList();
+    }
+
+    /// Whether this program may read the registers of all plans. Coordination records no refusal of this question.
+    public boolean isReadable() throws InterruptedException {
+        try {
+            var _ = locks.get(PROBE);
+            return true;
+        } catch (CoordinationException e) {
+            if (e.kind() != CoordinationException.Kind.DENIED) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     private static void enter(Schedule schedule, String key, Stored stored, long revision) {
@@ -161,21 +179,17 @@ public final class PlanStore {
                 RESERVED, used + bytes, before.map(Versioned::unchanged).orElse(Condition.absent()));
     }
 
-    /// Finds a plan by its id, or by its name if only one has it.
-    Versioned<PlanRecord> plan(String idOrName) throws InterruptedException {
-        String wanted = idOrName.strip();
-        List<Versioned<PlanRecord>> found = states.list(PLANS + wanted).all().values().stream()
+    Versioned<PlanRecord> plan(String id) throws InterruptedException {
+        return states.get(PLANS + id)
+                .filter(stored -> stored.value().planAt(PLANS + id).isPresent())
                 .map(PlanStore::planOf)
-                .filter(each ->
-                        each.value().id().equals(wanted) || each.value().name().equals(wanted))
-                .toList();
-        if (found.size() != 1
-                && (found.isEmpty() || !found.getFirst().value().id().equals(wanted))) {
-            throw RolloutException.Kind.UNKNOWN.because(
-                    (found.isEmpty() ? "there is no plan '" : "several plans are named '") + wanted
-                            + "'; 'hypha plan ls' shows the ids");
-        }
-        return found.getFirst();
+                .orElseThrow(() -> notOne(id, 0));
+    }
+
+    /// The refusal of an id or a name that no plan has, or several.
+    public static RolloutException notOne(String idOrName, int found) {
+        return RolloutException.Kind.UNKNOWN.because((found == 0 ? "there is no plan '" : "several plans are named '")
+                + idOrName + "'; 'hypha plan ls' shows the ids");
     }
 
     List<Versioned<TaskRecord>> tasks(String plan) throws InterruptedException {

@@ -69,8 +69,8 @@ public final class RolloutLibrary implements Library {
     public List<DeclaredFunction> functions() {
         return List.of(
                 DeclaredFunction.named(PlanActions.WRITE).withoutSlot().unlisted(),
-                DeclaredFunction.named(PlanActions.LIST)
-                        .needing(DeclaredFunction.Needs.READ_STATE)
+                DeclaredFunction.named(PlanActions.READ)
+                        .alsoForReaders()
                         .withoutSlot()
                         .unlisted());
     }

@@ -69,6 +69,15 @@ class StoredFormatsTest {
     }
 
     @Test
+    void aQueryIsRead() {
+        assertEquals(
+                new PlanQuery(1, PlanQuery.Kind.EVENTS, "p-1", 7, PlanRequest.Sender.ITSELF),
+                Texts.read("""
+                {"format": 1, "kind": "EVENTS", "plan": "p-1", "after": 7, "sender": {"user": null, "timeout": null}}
+                """, PlanQuery.class));
+    }
+
+    @Test
     void marksOfATaskAreRead() {
         assertEquals(
                 Set.of(TaskRecord.Mark.values()),
