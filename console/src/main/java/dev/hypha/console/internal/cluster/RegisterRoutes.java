@@ -76,23 +76,27 @@ final class RegisterRoutes {
                         .answers(LockRelease.class, translated(this::release)));
     }
 
-    private Registers<RawValue> registers(ApiRequest request, String verb, Permission forSystem) {
+    private Registers<RawValue> registers(ApiRequest request, String verb, Permission forOperators) {
+        guardPlans(request, verb, forOperators);
         String space = request.path("space");
         if (space.equals(SYSTEM_SPACE)) {
-            request.user().require(forSystem, "dev.hypha.coordination.operate");
+            request.user().require(forOperators, "dev.hypha.coordination.operate");
         } else {
             request.user().require(Permission.CALL, "dev.hypha.coordination." + verb + "." + space);
         }
         return coordination.registers(space, RawValue.class);
     }
 
-    private Registers<RawValue> writable(ApiRequest request) {
-        // These registers say whose plans are whose, and the console would write them with its own rights.
+    /// The registers of plans have the work and the owners of all teams, and the console uses them with its own rights.
+    private static void guardPlans(ApiRequest request, String verb, Permission permission) {
         if (request.path("space").equals(PLANS_SPACE)
                 && request.user() instanceof PolicyUser user
                 && user.hasVersion()) {
-            user.require(Permission.ADMINISTER, "dev.hypha.coordination.write." + PLANS_SPACE);
+            user.require(permission, "dev.hypha.coordination." + verb + "." + PLANS_SPACE);
         }
+    }
+
+    private Registers<RawValue> writable(ApiRequest request) {
         return registers(request, "write", Permission.ADMINISTER);
     }
 

@@ -102,11 +102,11 @@ final class Submission {
         boolean unusedHasEnded = ended.await(patience.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /// Asks the task to stop, or refuses if it has ended.
     Identity owner() {
         return owner;
     }
 
+    /// Asks the task to stop, or refuses if it has ended.
     void cancel() {
         handle.orElseThrow(() -> ApiException.Kind.CONFLICT.because("the task " + id + " has ended already"))
                 .cancel();

@@ -76,8 +76,8 @@ final class ReplayCheck {
         return !ofFailedAttempts.isEmpty() && skipped().findAny().isEmpty();
     }
 
-    /// Hands over what the run has repeated of failed attempts. So that a replay writes once, there are none while it is
-    /// among them.
+    /// Hands over what the run has repeated of failed attempts. So that a replay writes once, there is nothing
+    /// while it is among these entries.
     Set<History.Operation> takeRepeated(History.Operation current) {
         if (newlyRepeated.contains(current) && !ofFailedAttempts.isEmpty()) {
             return Set.of();
