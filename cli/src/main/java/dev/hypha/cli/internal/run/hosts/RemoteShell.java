@@ -46,6 +46,11 @@ public final class RemoteShell {
         ///
         /// @param said the last lines that it has printed
         LaunchException explain(int exitCode, String said);
+
+        /// Returns false for a line that only follows from the cause, and would take its place among the last lines.
+        default boolean isWorthQuoting(String line) {
+            return true;
+        }
     }
 
     private final Carrier carrier;
@@ -159,7 +164,8 @@ public final class RemoteShell {
     }
 
     private Stream<String> all(ByteArrayOutputStream said) {
-        return Stream.concat(said.toString(UTF_8).lines(), carrier.errors().stream());
+        return Stream.concat(said.toString(UTF_8).lines(), carrier.errors().stream())
+                .filter(failures::isWorthQuoting);
     }
 
     private static String last(Stream<String> said) {

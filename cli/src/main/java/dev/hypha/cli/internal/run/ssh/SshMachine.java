@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 
 /// A host that the system's `ssh` reaches, so that the user's configuration, agent and known hosts apply.
 public final class SshMachine implements Machine {
-    private static final int SSH_HAS_FAILED = 255;
-
     /// A server drops some connections when more than ten have not logged in yet.
     private static final int LOGINS_AT_ONCE = 8;
 
@@ -69,7 +67,8 @@ public final class SshMachine implements Machine {
         turns.acquire();
         try {
             Carrier ssh = Carrier.start(OwnSession.withTerminal(ssh(OPTIONS, List.of("exec sh"))), Carrier.Ending.KILL);
-            return RemoteShell.logIn(ssh, RemoteShell.LOGIN_MAX, this::explain);
+            SshFailures failures = new SshFailures(target, Optional.ofNullable(settings.get("proxyjump")));
+            return RemoteShell.logIn(ssh, RemoteShell.LOGIN_MAX, failures);
         } finally {
             turns.release();
         }
@@ -122,19 +121,5 @@ public final class SshMachine implements Machine {
         return Stream.of(List.of("ssh"), options, target.arguments(), remoteCommand)
                 .flatMap(List::stream)
                 .toList();
-    }
-
-    private LaunchException explain(int exitCode, String said) {
-        String login = "'ssh " + String.join(" ", target.arguments()) + "'";
-        if (exitCode != SSH_HAS_FAILED) {
-            return LaunchException.ofWorker("the host cannot be prepared: " + said);
-        } else if (said.contains("Host key verification failed")) {
-            return LaunchException.ofLogin(
-                    "its host key is unknown or has changed; run " + login + " once, and check the key");
-        } else if (said.contains("Permission denied") || said.contains("authentication failures")) {
-            return LaunchException.ofLogin("the login is refused (" + said + "); " + login
-                    + " must work without a question, so use ssh-copy-id or ssh-add");
-        }
-        return LaunchException.ofSilentHost("SSH has failed (" + said + "); try " + login);
     }
 }
