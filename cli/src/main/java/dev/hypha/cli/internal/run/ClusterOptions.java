@@ -48,7 +48,8 @@ final class ClusterOptions {
         if (deployKey == null) {
             throw new IllegalArgumentException(
                     "a running cluster takes only signed code; add --deploy-key with a key that is in"
-                            + " its units.trusted-keys");
+                            + " its units.trusted-keys. If its workers have your functions already, start the program"
+                            + " with java instead, and name a worker in HYPHA_PEERS");
         }
         Map<String, String> variables = new HashMap<>(environment);
         if (!peers.isEmpty()) {
