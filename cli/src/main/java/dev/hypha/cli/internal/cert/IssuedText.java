@@ -37,11 +37,9 @@ public final class IssuedText {
         out.println("  " + folder.resolve(MemberCredentials.ROOTS_FILE) + "    the authority that it trusts");
         out.println("  " + folder.resolve(MemberCredentials.REVOCATIONS_FILE) + "   the revoked certificates");
         if (id.role() == SpiffeId.Role.NODE) {
-            out.println("To run the node on this machine: hypha node --listen tcp://127.0.0.1:7101"
-                    + " --certificate " + folder.resolve(MemberCredentials.CERTIFICATE_FILE)
-                    + " --key " + folder.resolve(MemberCredentials.KEY_FILE)
-                    + " --trust " + folder.resolve(MemberCredentials.ROOTS_FILE)
-                    + " --crl " + folder.resolve(MemberCredentials.REVOCATIONS_FILE));
+            out.println("To run the node on this machine: hypha node --listen tcp://127.0.0.1:7101" + " --directory "
+                    + folder + " --policy policy.yaml");
+            out.println("Without a policy it allows nothing; 'hypha policy starter' prints a first one.");
         }
     }
 }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
             "  hypha durable check --class-path shop-2.jar --from exports.jsonl",
             "",
             "The workflows' own code runs here, on a copy. No step runs, and the store",
-            "stays as it is. docs/testing.md is the guide.",
+            "stays as it is. docs/checking-workflows.md is the guide.",
             "Exit code 1: a call would not go on, or was left out; 2: wrong usage."
         })
 final class CheckCommand extends DurableCommand.Reading {
@@ -122,7 +122,13 @@ final class CheckCommand extends DurableCommand.Reading {
                 WorkflowCheck check = WorkflowCheck.start(newCode, it -> isStrict ? it.strictReplay() : it)) {
             Report report = new Report(results, source.replay(check, results::add));
             print(report, () -> describe(report));
-            return report.leftOut.isEmpty() && results.stream().noneMatch(this::fails) ? OK : NOT_WELL;
+            if (!report.leftOut.isEmpty() || results.stream().anyMatch(this::fails)) {
+                return NOT_WELL;
+            } else if (results.stream().anyMatch(it -> it.verdict() == Verdict.UNDECIDED)) {
+                err().println("hypha: the deployment may still block the undecided workflows; to fail for them, add"
+                        + " --fail-undecided");
+            }
+            return OK;
         }
     }
 

@@ -103,6 +103,7 @@ class CheckCommandTest {
 
         edit = "name";
         assertSaid(0, cluster.as("admin", "durable", "check"), "undecided: HYP-DUR-045", "warning: HYP-DUR-028");
+        assertSaid(0, cluster.as("admin", "durable", "check"), "may still block", "add --fail-undecided");
         assertSaid(1, cluster.as("admin", "durable", "check", "--fail-undecided"), "undecided 2");
     }
 
