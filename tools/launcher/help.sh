@@ -199,6 +199,11 @@ batches in turns with the jars of a release, such as 21c5e9d; that SYSTEM is hyp
   batches [--peers] [SYSTEM...]
               batches that compute on two workers of one core each, against a pool of two threads and Hazelcast's
               executor; a SYSTEM is hypha or hazelcast
+  network [--peers] [--relay] [SYSTEM...]
+              batches on three hosts at round trips of 1 ms and 80 ms, against the ideal time and Hazelcast's executor;
+              a SYSTEM is hypha, hypha:scope or hazelcast; without root, or with --relay, the hosts are on loopback
+  million-calls
+              a million calls of 100 ms in a scope, on 16 workers and from a caller of 256 MB, against the ideal time
   workloads [JVM_OPTION...] [NAME[+NAME]...]
               batches that download, use libraries, programs or a database, on a worker against a thread pool;
               as in: workloads -Xmx512m pdf download-first+connection-pool
@@ -261,7 +266,7 @@ Instead of a name you can give a pattern, such as 'Codec.*read'. Useful argument
   -rf json -rff FILE    write the results to a file
   -l                    list the benchmarks
 
-  --peers             add the other systems to calls, batches and files
+  --peers             add the other systems to calls, batches, network and files
   --print-classpath   print the class path of the benchmarks and exit
 END
 }

@@ -40,6 +40,9 @@ class BenchmarksTest {
             calls.CallSpeed hypha                           | record of 1 MB
             calls.CallSpeed netty-codec-vt netty-echo       | record of 1 MB
             batches.BatchSpeed hypha hypha@c18b575          | every tenth call is long
+            network.NetworkSpeed                            | hypha / ideal
+            network.NetworkSpeed --relay                    | behind relays
+            network.MillionCalls                            | time / ideal
             files.FileSpeed count-json                      | count by page and minute, JSON Lines
             files.FileSpeed count-csv                       | the same over CSV
             files.FileSpeed filter                          | a filter that writes JSON

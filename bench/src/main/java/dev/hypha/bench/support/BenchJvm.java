@@ -43,6 +43,7 @@ public final class BenchJvm implements AutoCloseable {
         command.addAll(options); // which may have another class path
         command.addAll(
                 List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-D" + Size.TINY + "=" + Size.isTiny()));
+        command.add("-Dslf4j.internal.verbosity=WARN"); // its note about the provider would land between the rows
         command.add(main.getName());
         Stream.of(arguments).map(String::valueOf).forEach(command::add);
         return new BenchJvm(

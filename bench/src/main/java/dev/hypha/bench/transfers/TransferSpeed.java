@@ -2,6 +2,7 @@ package dev.hypha.bench.transfers;
 
 import dev.hypha.bench.support.Figures;
 import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.SlowLink;
 import dev.hypha.bench.support.TempFolder;
 import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
@@ -26,11 +27,13 @@ public final class TransferSpeed {
     private static final int HOSTS = 2;
     private static final int PROCESSORS = 2;
     private static final int LINK_PORT = 2222;
+    private static final int ROUND_TRIP_MILLIS = 40;
+    private static final long BYTES_PER_SECOND = 100_000_000 / 8;
 
     private record Batch(String name, int files, int bytes, double seconds) {
         /// The longer of its transfers in one direction and its computing.
         double idealSeconds() {
-            return Math.max((double) files * bytes / SlowLink.BYTES_PER_SECOND, files * seconds / (HOSTS * PROCESSORS));
+            return Math.max((double) files * bytes / BYTES_PER_SECOND, files * seconds / (HOSTS * PROCESSORS));
         }
     }
 
@@ -101,7 +104,15 @@ public final class TransferSpeed {
     private void measure(List<Batch> batches, boolean withParallel) throws Exception {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Process link = ready(asUser(
-                java, "-cp", System.getProperty("java.class.path"), SlowLink.class.getName(), LINK_PORT, "gate", 22));
+                java,
+                "-cp",
+                System.getProperty("java.class.path"),
+                SlowLink.class.getName(),
+                LINK_PORT,
+                ROUND_TRIP_MILLIS,
+                BYTES_PER_SECOND,
+                "gate",
+                22));
         try {
             fillCaches();
             Figures.header(

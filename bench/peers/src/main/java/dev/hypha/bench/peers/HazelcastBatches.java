@@ -74,17 +74,23 @@ public final class HazelcastBatches implements BatchSystem {
 
     @Override
     public void connect(List<Integer> ports) {
-        ClientConfig config = new ClientConfig().setClusterName(CLUSTER).setProperty("hazelcast.logging.type", "none");
+        executor = client(
+                        CLUSTER, ports.stream().map(port -> "127.0.0.1:" + port).toList(), serializer())
+                .getExecutorService("batches");
+    }
+
+    static HazelcastInstance client(String cluster, List<String> members, SerializerConfig serializer) {
+        ClientConfig config = new ClientConfig().setClusterName(cluster).setProperty("hazelcast.logging.type", "none");
         config.getMetricsConfig().setEnabled(false);
-        config.getSerializationConfig().addSerializerConfig(serializer());
+        config.getSerializationConfig().addSerializerConfig(serializer);
         config.getNetworkConfig().getAutoDetectionConfig().setEnabled(false);
-        ports.forEach(port -> config.getNetworkConfig().addAddress("127.0.0.1:" + port));
+        members.forEach(config.getNetworkConfig()::addAddress);
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
         Figures.check(
                 "the number of members",
-                ports.size(),
+                members.size(),
                 client.getCluster().getMembers().size());
-        executor = client.getExecutorService("batches");
+        return client;
     }
 
     private static SerializerConfig serializer() {

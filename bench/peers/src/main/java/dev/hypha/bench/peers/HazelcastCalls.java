@@ -113,6 +113,7 @@ public final class HazelcastCalls implements CallSystem.Peer {
         NetworkConfig network = config.getNetworkConfig().setPort(port).setPortAutoIncrement(false);
         network.getInterfaces().setEnabled(true).addInterface(HOST);
         network.getJoin().getAutoDetectionConfig().setEnabled(false);
+        network.getJoin().getMulticastConfig().setEnabled(false);
         network.getJoin().getTcpIpConfig().setEnabled(true).addMember(HOST + ":" + seed);
         List.of(
                         new Serializer<>(1, Payload.class, HazelcastCalls::write, HazelcastCalls::read),
