@@ -7,13 +7,14 @@ import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.membership.MembershipOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Hypha's workers, which declare their processors and have default settings otherwise, and a client.
+/// Hypha's workers, which declare their processors, and a client.
 final class HyphaSleeps implements SleepSystem {
     /// How the client spawns a batch.
     enum Style {
@@ -38,9 +39,14 @@ final class HyphaSleeps implements SleepSystem {
         return List.of();
     }
 
-    /// Without TLS, which Hazelcast's free edition lacks.
+    /// Without TLS, which Hazelcast's free edition lacks. A node may be silent for a minute, as a member of Hazelcast
+    /// may, because all of them share one busy machine.
     private static ClusterRuntimeBuilder builder() {
-        return ClusterRuntime.builder().cluster("bench").insecure().connectTimeout(Duration.ofMinutes(1));
+        return ClusterRuntime.builder()
+                .cluster("bench")
+                .insecure()
+                .membership(MembershipOptions.DEFAULT.withSuspicionMinMillis(60_000))
+                .connectTimeout(Duration.ofMinutes(1));
     }
 
     private static String endpoint(Host host) {
