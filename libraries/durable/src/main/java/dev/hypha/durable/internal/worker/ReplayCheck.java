@@ -1,9 +1,9 @@
 package dev.hypha.durable.internal.worker;
 
-import dev.hypha.durable.internal.store.FailedAttempts;
 import dev.hypha.Failure;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.FailedAttempts;
 import dev.hypha.durable.internal.store.History;
 import dev.hypha.durable.internal.store.Report;
 import java.util.HashMap;
@@ -117,7 +117,8 @@ final class ReplayCheck {
         }
         Optional<History.Entry> entry = Optional.ofNullable(owed.remove(operation));
         markers.made(operation);
-        if (entry.filter(it -> it.isAside() && detour.contains(operation) && follows(it, furthestOfDetour)).isPresent()) {
+        if (entry.filter(it -> it.isAside() && detour.contains(operation) && follows(it, furthestOfDetour))
+                .isPresent()) {
             furthestOfDetour = entry;
         } else if (entry.filter(it -> !it.isAside() && follows(it, furthest)).isPresent()) {
             furthest = entry;
@@ -203,7 +204,8 @@ final class ReplayCheck {
     /// What the current attempt has done after all that the run has repeated.
     private Stream<History.Operation> skipped() {
         return owedBeyond()
-                .filter(each -> !each.isAside() || (detour.contains(each.operation()) && follows(each, furthestOfDetour)))
+                .filter(each ->
+                        !each.isAside() || (detour.contains(each.operation()) && follows(each, furthestOfDetour)))
                 .map(History.Entry::operation)
                 .filter(each -> !ofFailedAttempts.contains(each));
     }
