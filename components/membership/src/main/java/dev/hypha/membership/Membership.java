@@ -233,10 +233,14 @@ public final class Membership {
         if (table.self().status() == Status.LEFT) {
             return;
         }
-        resolver.leaveSelf(nowMillis);
-        for (Row row : table.draw(LEAVE_NOTICES_MAX, null)) {
-            sender.gossip(row.id(), true);
+        List<Row> neighbours = table.draw(LEAVE_NOTICES_MAX, null);
+        // Gossip may have missed a client that knows no other worker, and that nobody can dial. The members come first,
+        // because what a node says after it has left does not count.
+        if (neighbours.size() > 1 && neighbours.size() < LEAVE_NOTICES_MAX) {
+            neighbours.forEach(row -> sender.tellOf(neighbours, row.id()));
         }
+        resolver.leaveSelf(nowMillis);
+        neighbours.forEach(row -> sender.gossip(row.id(), true));
     }
 
     private void onPacket(NodeId from, byte[] bytes, long nowMillis) {

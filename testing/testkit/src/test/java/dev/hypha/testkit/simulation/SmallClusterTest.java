@@ -35,6 +35,23 @@ class SmallClusterTest {
         return states;
     }
 
+    /// Node 1 stands for a client: the new node cannot reach it.
+    @Test
+    void aNodeThatLeavesNamesItsReplacement() {
+        for (long seed = 0; seed < 200; seed++) {
+            SimulatedCluster two = SimulatedCluster.settled(2, Seeds.FIRST + seed);
+            two.network().delay(1, 1);
+            two.network().cut(SimulatedCluster.id(2), SimulatedCluster.id(1));
+            SimulatedNode replacement = two.start(2, List.of(SimulatedCluster.id(0)));
+            assertTrue(two.advanceUntil(
+                    5_000, () -> two.node(0).view().node(replacement.id()).isPresent()));
+            two.advance(seed * 5);
+            two.node(0).on(new Event.Leave());
+            two.advance(10);
+            assertTrue(two.node(1).view().node(replacement.id()).isPresent(), "seed " + seed);
+        }
+    }
+
     @Test
     void crashedNodeIsSuspectThenDead() {
         List<ClusterNode.State> states = statesOf(2);
