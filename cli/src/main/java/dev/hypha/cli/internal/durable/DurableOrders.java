@@ -46,6 +46,10 @@ final class DurableOrders {
         /// Returns false if the call had already ended.
         abstract boolean give(DurableOperator operator, String id);
 
+        String summary(String calls) {
+            return done + " " + calls;
+        }
+
         @Override
         final int run(DurableOperator operator) {
             if (allFailed != ids.isEmpty()) {
@@ -71,7 +75,7 @@ final class DurableOrders {
             refused.values().forEach(why -> err().println("hypha: " + DisplayText.line(why)));
             say(
                     Map.of(done, changed, "refused", refused),
-                    done + " " + (changed.size() == 1 ? changed.getFirst() : changed.size() + " calls"));
+                    summary(changed.size() == 1 ? changed.getFirst() : changed.size() + " calls"));
             return refused.isEmpty() ? OK : NOT_WELL;
         }
 
@@ -121,6 +125,11 @@ final class DurableOrders {
     static final class TakeOver extends ForCalls {
         TakeOver(Surroundings surroundings) {
             super(surroundings, "taken");
+        }
+
+        @Override
+        String summary(String calls) {
+            return "took over " + calls + "; a call that has failed also needs 'hypha durable retry'";
         }
 
         @Override
