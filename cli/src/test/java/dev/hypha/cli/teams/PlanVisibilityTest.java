@@ -105,7 +105,7 @@ class PlanVisibilityTest {
             Await.until(() -> !events.isEmpty());
             rollout.approve();
             assertEquals(RolloutState.COMPLETED, rollout.await().plan().state());
-            Await.until(() -> events.getLast().kind() == RolloutEvent.Kind.TASK_COMPLETED);
+            assertEquals(RolloutEvent.Kind.TASK_COMPLETED, events.getLast().kind());
             Await.until(() -> planEvents.stream().anyMatch(it -> it.kind() == PlanEvent.Kind.PLAN_COMPLETED));
         }
         Rollout fromRegisters = Rollouts.of(worker).find("watched");
@@ -161,6 +161,16 @@ class PlanVisibilityTest {
     void theConsoleShowsNoTeamTheRegisters() throws IOException {
         assertEquals(403, cluster.ask("orders", "GET", "/registers/rollout", "").statusCode());
         assertHas(cluster.ask("operator", "GET", "/registers/rollout", "").body(), ofPayroll);
+    }
+
+    @Test
+    void theConsolesSqlShowsNoTeamTheRegisters() throws IOException {
+        cluster.followGuide(rule("allow", "orders", "functions: ['dev.hypha.sql.*']"));
+        String query = "{\"query\": \"select * from registers where space = 'rollout'\"}";
+        var refused = cluster.ask("orders", "POST", "/sql", query);
+        assertEquals(403, refused.statusCode(), refused.body());
+        assertHas(refused.body(), "registers");
+        assertHas(cluster.ask("operator", "POST", "/sql", query).body(), ofPayroll);
     }
 
     @Test

@@ -8,6 +8,7 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.coordination.Condition;
@@ -102,6 +103,14 @@ class UnversionedPolicyTest {
         assertEquals(200, cluster.ask("finance", "GET", "/plans/seen", "").statusCode());
         assertEquals(
                 200, cluster.ask("finance", "GET", "/registers/rollout", "").statusCode());
+    }
+
+    @Test
+    void aWatchStillReadsTheRegisters() throws Exception {
+        PlanStore plans = new PlanStore(cluster.coordination("finance"));
+        assertFalse(plans.isReadable());
+        assertTrue(plans.isWatchable());
+        assertFalse(new PlanStore(cluster.coordination("partner")).isWatchable(), "a rule denies it");
     }
 
     /// The clients of earlier releases read even their own plans from the registers.

@@ -12,6 +12,13 @@ public interface User {
     /// @return such as `spiffe://shop/client/operator`
     Identity identity();
 
+    /// Whether the user's policy has a version, and so refuses what one without a version allows.
+    ///
+    /// @return false if there is no policy
+    default boolean hasPolicyVersion() {
+        return false;
+    }
+
     /// Whether the user has `read-state` on a node.
     ///
     /// @param node the node

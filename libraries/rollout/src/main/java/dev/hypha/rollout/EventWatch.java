@@ -7,6 +7,9 @@ import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +25,12 @@ final class EventWatch<E> implements Subscription {
     private final Consumer<E> listener;
     private final BackgroundLoop polls = new BackgroundLoop(
             Thread.ofVirtual().name("plan-events").inheritInheritableThreadLocals(false), this::poll);
+    private final PollingWatches polling;
+
+    /// Is counted down when the next poll that begins has ended.
+    private final AtomicReference<CountDownLatch> nextPoll = new AtomicReference<>(new CountDownLatch(1));
+
+    private volatile Optional<Thread> poller = Optional.empty();
     private long position;
     private boolean isFailing;
     private volatile boolean isClosed;
@@ -29,6 +38,8 @@ final class EventWatch<E> implements Subscription {
 
     /// The events, as the watcher's rights give them.
     interface Source<E> {
+        String plan();
+
         boolean mayWatchRegisters() throws InterruptedException;
 
         List<E> after(long position) throws InterruptedException;
@@ -36,7 +47,8 @@ final class EventWatch<E> implements Subscription {
         long positionOf(E event);
     }
 
-    EventWatch(EventFeed<E> feed, Source<E> source, long after, Consumer<E> listener) {
+    EventWatch(EventFeed<E> feed, Source<E> source, long after, Consumer<E> listener, PollingWatches polling) {
+        this.polling = polling;
         this.feed = feed;
         this.source = source;
         this.position = after;
@@ -44,11 +56,44 @@ final class EventWatch<E> implements Subscription {
     }
 
     Subscription start() {
+        polling.add(this);
         var _ = polls.start();
         return this;
     }
 
+    String plan() {
+        return source.plan();
+    }
+
+    /// Polls now, and waits for that, unless the listener itself asks.
+    void awaitPoll(Duration patience) throws InterruptedException {
+        if (!poller.equals(Optional.of(Thread.currentThread()))) {
+            CountDownLatch polled = nextPoll.get();
+            polls.wake();
+            var _ = polled.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
     private Duration poll() throws InterruptedException {
+        poller = Optional.of(Thread.currentThread());
+        CountDownLatch polled = nextPoll.getAndSet(new CountDownLatch(1));
+        try {
+            Duration pause = report();
+            if (pause.equals(BackgroundLoop.END)) {
+                endPolling();
+            }
+            return pause;
+        } finally {
+            polled.countDown();
+        }
+    }
+
+    private void endPolling() {
+        polling.remove(this);
+        nextPoll.getAndSet(new CountDownLatch(0)).countDown();
+    }
+
+    private Duration report() throws InterruptedException {
         try {
             if (source.mayWatchRegisters()) {
                 watchRegisters();
@@ -90,6 +135,7 @@ final class EventWatch<E> implements Subscription {
     public synchronized void close() {
         isClosed = true;
         polls.close();
+        endPolling();
         ofRegisters.ifPresent(Subscription::close);
     }
 }

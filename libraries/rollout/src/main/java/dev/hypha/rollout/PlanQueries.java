@@ -39,21 +39,23 @@ record PlanQueries(DistributedRuntime runtime, PlanStore planStore, PlanRequest.
                 .findAny();
     }
 
-    Subscription watchEvents(String plan, long after, Consumer<RolloutEvent> listener) {
+    Subscription watchEvents(String plan, long after, Consumer<RolloutEvent> listener, PollingWatches polling) {
         return new EventWatch<>(
                         EventFeed.ofTasks(planStore, plan + "/"),
                         source(PlanQuery.Kind.EVENTS, plan, RolloutEvent[].class, RolloutEvent::position),
                         after,
-                        listener)
+                        listener,
+                        polling)
                 .start();
     }
 
-    Subscription watchPlanEvents(String plan, long after, Consumer<PlanEvent> listener) {
+    Subscription watchPlanEvents(String plan, long after, Consumer<PlanEvent> listener, PollingWatches polling) {
         return new EventWatch<>(
                         EventFeed.ofPlans(planStore, plan + "/"),
                         source(PlanQuery.Kind.PLAN_EVENTS, plan, PlanEvent[].class, PlanEvent::position),
                         after,
-                        listener)
+                        listener,
+                        polling)
                 .start();
     }
 
@@ -62,9 +64,14 @@ record PlanQueries(DistributedRuntime runtime, PlanStore planStore, PlanRequest.
         PlanGuard guard = new PlanGuard(runtime, sender); // the watch's own thread has no callers
         return new EventWatch.Source<>() {
             @Override
+            public String plan() {
+                return plan;
+            }
+
+            @Override
             public boolean mayWatchRegisters() throws InterruptedException {
                 // The registers are asked first, so that the watch learns of the end of its runtime.
-                return planStore.isReadable() && (runtime.self().runsCalls() ? guard.seesAll() : isForItself());
+                return planStore.isWatchable() && (runtime.self().runsCalls() ? guard.seesAll() : isForItself());
             }
 
             @Override

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Brings the requests of a program to a node that decides them: to a worker, if the program is a client.
-record PlanRequests(DistributedRuntime runtime, PlanStore planStore, PlanRequest.Sender sender) {
+record PlanRequests(
+        DistributedRuntime runtime, PlanStore planStore, PlanRequest.Sender sender, PollingWatches watches) {
     <T> T send(PlanRequest request, Class<T> result) throws InterruptedException {
         Optional<String> answer = Optional.empty();
         if (!staysHere(request)) {

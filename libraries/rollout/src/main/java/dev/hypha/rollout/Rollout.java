@@ -129,6 +129,7 @@ public final class Rollout {
 
     /// Deletes a plan that has stopped, with its events and snapshots. It can no longer be rolled back.
     public void forget() throws InterruptedException {
+        requests.watches().catchUp(id);
         var _ = requests.send(requests.sender().about(PlanRequest.Kind.FORGET, id), String.class);
     }
 
@@ -167,6 +168,7 @@ public final class Rollout {
         for (long pause = 2; ; pause = Math.min(POLL_MILLIS_MAX, pause + pause / 2)) {
             try {
                 if (!queries.ask(PlanQuery.Kind.IS_ACTIVE, id, Boolean.class)) {
+                    requests.watches().catchUp(id);
                     return status();
                 }
             } catch (CoordinationException e) {
@@ -192,7 +194,7 @@ public final class Rollout {
     /// @param listener called on a thread of its own
     /// @return ends the reports when it is closed
     public Subscription watch(long after, Consumer<RolloutEvent> listener) {
-        return queries.watchEvents(id, after, listener);
+        return queries.watchEvents(id, after, listener, requests.watches());
     }
 
     /// Reads the events of the plan as a whole. The one for its latest state may come shortly after [#await] returns.
@@ -209,6 +211,6 @@ public final class Rollout {
     /// @param listener called on a thread of its own
     /// @return ends the reports when it is closed
     public Subscription watchPlanEvents(long after, Consumer<PlanEvent> listener) {
-        return queries.watchPlanEvents(id, after, listener);
+        return queries.watchPlanEvents(id, after, listener, requests.watches());
     }
 }

@@ -31,9 +31,10 @@ public final class Rollouts {
     private final PlanStore planStore;
     private final PlanRequests requests;
 
-    private Rollouts(DistributedRuntime runtime, Coordination coordination, PlanRequest.Sender sender) {
+    private Rollouts(
+            DistributedRuntime runtime, Coordination coordination, PlanRequest.Sender sender, PollingWatches watches) {
         this.planStore = new PlanStore(coordination);
-        this.requests = new PlanRequests(runtime, planStore, sender);
+        this.requests = new PlanRequests(runtime, planStore, sender, watches);
     }
 
     /// Returns the rollouts of a cluster.
@@ -41,7 +42,7 @@ public final class Rollouts {
     /// @param runtime a local runtime, or a node or client of a cluster with coordination
     /// @return an object that needs no closing
     public static Rollouts of(DistributedRuntime runtime) {
-        return new Rollouts(runtime, Coordination.of(runtime), PlanRequest.Sender.ITSELF);
+        return new Rollouts(runtime, Coordination.of(runtime), PlanRequest.Sender.ITSELF, new PollingWatches());
     }
 
     /// Returns a view that waits for coordination for another time.
@@ -52,7 +53,8 @@ public final class Rollouts {
         return new Rollouts(
                 requests.runtime(),
                 planStore.coordination().within(timeout),
-                new PlanRequest.Sender(requests.sender().user(), Optional.of(timeout)));
+                new PlanRequest.Sender(requests.sender().user(), Optional.of(timeout)),
+                requests.watches());
     }
 
     /// Returns a view for a user whom this program has authenticated, as the console does. Its requests need the
@@ -65,7 +67,8 @@ public final class Rollouts {
                 requests.runtime(),
                 planStore.coordination(),
                 new PlanRequest.Sender(
-                        Optional.of(user.uri()), requests.sender().timeout()));
+                        Optional.of(user.uri()), requests.sender().timeout()),
+                requests.watches());
     }
 
     /// Checks a plan, and queues its tasks. They continue without the caller, who owns the plan.

@@ -88,8 +88,10 @@ record Admission(Gate gate) {
     }
 
     private Optional<String> denialOfRead(PeerInfo from, Query query) {
-        if (query.equals(PlanRegisters.PROBE) && !from.hello().runsCalls()) {
-            return allows(from, READ_PLANS) && allows(from, SEE_ALL_PLANS)
+        boolean isForWatch = query.equals(PlanRegisters.PROBE_OF_WATCH);
+        if ((isForWatch || query.equals(PlanRegisters.PROBE)) && !from.hello().runsCalls()) {
+            return allows(from, READ_PLANS)
+                            && allows(from, isForWatch ? SEE_ALL_PLANS.formerly(Need.NOTHING) : SEE_ALL_PLANS)
                     ? Optional.empty()
                     : Optional.of(from.identity() + " may not read the registers of all plans");
         }

@@ -19,6 +19,9 @@ final class PlanRegisters {
     /// How a client asks whether it may read all plans here, before it turns to a worker. A no is not recorded.
     static final Query PROBE = new Query.Get(SPACE, "probe");
 
+    /// The same before a watch. A policy without a version allows that, because a worker can only be polled.
+    static final Query PROBE_OF_WATCH = new Query.Get(SPACE, "probe-of-watch");
+
     private static final String PLANS = "state/plan/";
     private static final String OWNERS = "owner/";
 

@@ -54,8 +54,8 @@ public final class PolicyUser implements User {
         return identity;
     }
 
-    /// Whether the policy refuses what one without a version allows.
-    public boolean hasVersion() {
+    @Override
+    public boolean hasPolicyVersion() {
         return policy.version() >= Policy.VERSION;
     }
 

@@ -1,7 +1,6 @@
 package dev.hypha.console.internal.cluster;
 
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.hypha.console.internal.access.PolicyUser;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.QueryParameter;
@@ -89,10 +88,8 @@ final class RegisterRoutes {
 
     /// The registers of plans have the work and the owners of all teams, and the console uses them with its own rights.
     private static void guardPlans(ApiRequest request, String verb, Permission permission) {
-        if (request.path("space").equals(PLANS_SPACE)
-                && request.user() instanceof PolicyUser user
-                && user.hasVersion()) {
-            user.require(permission, "dev.hypha.coordination." + verb + "." + PLANS_SPACE);
+        if (request.path("space").equals(PLANS_SPACE) && request.user().hasPolicyVersion()) {
+            request.user().require(permission, "dev.hypha.coordination." + verb + "." + PLANS_SPACE);
         }
     }
 

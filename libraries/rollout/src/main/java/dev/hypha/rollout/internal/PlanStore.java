@@ -121,8 +121,17 @@ public final class PlanStore {
 
     /// Whether this program may read the registers of all plans. Coordination records no refusal of this question.
     public boolean isReadable() throws InterruptedException {
+        return admits(PROBE);
+    }
+
+    /// Whether it may watch them, for which a policy without a version needs no rule.
+    public boolean isWatchable() throws InterruptedException {
+        return admits(PROBE + "-of-watch");
+    }
+
+    private boolean admits(String probe) throws InterruptedException {
         try {
-            var _ = locks.get(PROBE);
+            var _ = locks.get(probe);
             return true;
         } catch (CoordinationException e) {
             if (e.kind() != CoordinationException.Kind.DENIED) {

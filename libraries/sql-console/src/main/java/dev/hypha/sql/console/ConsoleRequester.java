@@ -26,6 +26,11 @@ record ConsoleRequester(User user) implements Requester {
     }
 
     @Override
+    public boolean hasPolicyVersion() {
+        return user.hasPolicyVersion();
+    }
+
+    @Override
     public boolean mayRead(NodeId node) {
         return user.mayRead(node);
     }

@@ -10,6 +10,7 @@ import dev.hypha.coordination.Topology;
 import dev.hypha.security.Access;
 import dev.hypha.security.Permission;
 import dev.hypha.sql.spi.ClusterScan;
+import dev.hypha.sql.spi.Requester;
 import dev.hypha.sql.spi.Table;
 import dev.hypha.sql.spi.TableProvider;
 import java.time.Duration;
@@ -21,6 +22,9 @@ import java.util.function.Consumer;
 /// checks those of the user, as a node would check a client's.
 public final class CoordinationTables implements TableProvider {
     private static final String SYSTEM_SPACE = "hypha";
+
+    /// Has the plans of all owners.
+    private static final String PLANS_SPACE = "rollout";
 
     record LockRow(
             String name,
@@ -75,6 +79,12 @@ public final class CoordinationTables implements TableProvider {
     private static boolean admits(ClusterScan scan, String space) {
         Permission permission = space.equals(SYSTEM_SPACE) ? Permission.READ_STATE : Permission.CALL;
         String function = "dev.hypha.coordination." + (space.equals(SYSTEM_SPACE) ? "operate" : "read." + space);
+        boolean needsReader = space.equals(PLANS_SPACE) && scan.users().stream().anyMatch(Requester::hasPolicyVersion);
+        return admits(scan, space, permission, function)
+                && (!needsReader || admits(scan, space, Permission.READ_STATE, function));
+    }
+
+    private static boolean admits(ClusterScan scan, String space, Permission permission, String function) {
         if (scan.values("space").isPresent()) {
             scan.require(permission, function);
         }

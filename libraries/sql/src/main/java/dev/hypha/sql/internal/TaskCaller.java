@@ -30,6 +30,11 @@ public record TaskCaller(NodeBridge node, Identity identity) implements Requeste
     }
 
     @Override
+    public boolean hasPolicyVersion() {
+        return node.gate().hasPolicyVersion();
+    }
+
+    @Override
     public boolean mayRead(NodeId other) {
         return denial(Permission.READ_STATE, Access.SOME_FUNCTION).isEmpty();
     }

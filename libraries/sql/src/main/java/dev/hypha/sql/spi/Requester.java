@@ -16,6 +16,11 @@ public interface Requester {
     /// @param function the function concerned, or [dev.hypha.security.Access#SOME_FUNCTION]
     Optional<String> denial(Permission permission, String function);
 
+    /// Whether the user's policy has a version, and so refuses what one without a version allows.
+    default boolean hasPolicyVersion() {
+        return false;
+    }
+
     /// Whether the user has `read-state` on a node.
     boolean mayRead(NodeId node);
 }

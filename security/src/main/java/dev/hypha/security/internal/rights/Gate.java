@@ -109,11 +109,16 @@ public final class Gate {
         return all;
     }
 
+    /// Whether the node's policy has a version.
+    public boolean hasPolicyVersion() {
+        return authorizer instanceof PolicyAuthorizer it && it.policy().version() >= Policy.VERSION;
+    }
+
     /// How far a call that earlier releases made with the node's rights alone depends on those of its work's owner.
     public Binding bindingOf(Identity owner, String function) {
         if (!(authorizer instanceof PolicyAuthorizer it)) {
             return Binding.NONE;
-        } else if (it.policy().version() >= Policy.VERSION) {
+        } else if (hasPolicyVersion()) {
             return Binding.FULL;
         }
         // binds warns of a missing rule, which no later node does if the owner is left out
@@ -125,8 +130,8 @@ public final class Gate {
     /// Whether an owner with [Binding#DENIALS] counts as a caller of a function here. It does under a policy with a
     /// version, or if a rule denies it the call. If it only lacks a rule, that is a warning.
     public boolean binds(Identity owner, String function) {
-        return authorizer instanceof PolicyAuthorizer it
-                && (it.policy().version() >= Policy.VERSION
+        return authorizer instanceof PolicyAuthorizer
+                && (hasPolicyVersion()
                         || denial(owner, Owner.UNKNOWN, Need.toCall(function).formerly(Need.NOTHING), true) != null);
     }
 
