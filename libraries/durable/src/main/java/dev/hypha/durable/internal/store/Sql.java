@@ -27,6 +27,7 @@ import java.util.OptionalLong;
 /// | `{parked}` | a row of `queue` is [parked][Parking], and not due |
 final class Sql {
     private final Connection connection;
+    private final Statements statements;
     private final Dialect dialect;
     private final boolean repeatsPrelude;
     private String prelude;
@@ -39,7 +40,17 @@ final class Sql {
     /// @param prelude statements that are sent together with the first one, each ending in a semicolon
     /// @param repeatsPrelude whether they are sent with every statement, because each is a transaction of its own
     Sql(Connection connection, Dialect dialect, String prelude, boolean repeatsPrelude) {
+        this(connection, new Statements(connection, 0), dialect, prelude, repeatsPrelude);
+    }
+
+    /// @param statements those of the connection
+    Sql(Connection connection, Statements statements, Dialect dialect) {
+        this(connection, statements, dialect, "", false);
+    }
+
+    private Sql(Connection connection, Statements statements, Dialect dialect, String prelude, boolean repeatsPrelude) {
         this.connection = connection;
+        this.statements = statements;
         this.dialect = dialect;
         this.prelude = prelude;
         this.repeatsPrelude = repeatsPrelude;
@@ -55,14 +66,17 @@ final class Sql {
 
     /// Returns the number of changed rows.
     int update(String text, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(prelude + dialect.expand(text))) {
+        return statements.use(prelude + dialect.expand(text), statement -> {
             execute(statement, parameters);
-            return statement.getUpdateCount();
-        }
+            int changed = statement.getUpdateCount();
+            try (ResultSet _ = statement.getResultSet()) {
+                return changed;
+            }
+        });
     }
 
     <T> List<T> query(String text, Row<T> reader, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(prelude + dialect.expand(text))) {
+        return statements.use(prelude + dialect.expand(text), statement -> {
             execute(statement, parameters);
             List<T> found = new ArrayList<>();
             try (ResultSet rows = statement.getResultSet()) {
@@ -71,7 +85,7 @@ final class Sql {
                 }
             }
             return found;
-        }
+        });
     }
 
     <T> Optional<T> first(String text, Row<T> reader, Object... parameters) throws SQLException {

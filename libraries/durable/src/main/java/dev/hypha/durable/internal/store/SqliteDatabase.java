@@ -26,13 +26,14 @@ import org.sqlite.SQLiteJDBCLoader;
 final class SqliteDatabase extends Database {
     private static final Duration OPEN_PAUSE = Duration.ofMillis(20);
     private static final String SQLITE_MODE = "rw-r--r--";
+    private static final int STATEMENTS_KEPT = 256;
 
     private final Guarded writer;
     private final Guarded reader;
 
-    private record Guarded(Connection connection, ReentrantLock lock) {
+    private record Guarded(Connection connection, Statements statements, ReentrantLock lock) {
         Guarded(Connection connection) {
-            this(connection, new ReentrantLock(true));
+            this(connection, new Statements(connection, STATEMENTS_KEPT), new ReentrantLock(true));
         }
     }
 
@@ -117,7 +118,7 @@ final class SqliteDatabase extends Database {
         Guarded used = mode == Mode.READ ? reader : writer;
         acquire(used.lock());
         try {
-            Sql sql = new Sql(used.connection(), SqliteDialect.INSTANCE);
+            Sql sql = new Sql(used.connection(), used.statements(), SqliteDialect.INSTANCE);
             return mode == Mode.READ ? work.run(sql) : inTransaction(sql, work);
         } finally {
             used.lock().unlock();
