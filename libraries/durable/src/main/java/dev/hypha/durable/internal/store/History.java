@@ -32,6 +32,21 @@ public final class History {
             UNION ALL SELECT 'carried ', NULL, NULL, 'aside' FROM $waits WHERE seq = ? AND kind = 'carried'
             """;
 
+    /// Parameters: the operation, its state, and those of the row's source.
+    private static final String INSERT = """
+            INSERT INTO $waits (seq, kind, name, expires, value, state)
+            SELECT seq, 'history', ?, {next token}, CAST({now} AS text), ? FROM SOURCE
+            ON CONFLICT (seq, kind, name) DO UPDATE SET state = $waits.state
+            """;
+
+    private static final String APPEND = INSERT.replace("SOURCE", "$queue WHERE {run}");
+    private static final String PROGRESS =
+            "UPDATE $queue SET steps = 1, crashes = 0, lost = '', waiting = NULL WHERE {run} AND cancel = 0";
+
+    /// Saves a round trip on PostgreSQL.
+    private static final String PROGRESS_AND_APPEND =
+            "WITH parent AS (" + PROGRESS + " RETURNING seq) " + INSERT.replace("SOURCE", "parent");
+
     private final Database database;
 
     /// What an entry stands for. The kinds are part of the format.
@@ -277,15 +292,22 @@ public final class History {
         var _ = insert(sql, run, operation, false);
     }
 
+    /// Appends a step, which is progress of its parent. This also locks the parent's row, so that a cancellation either
+    /// sees the step or prevents it.
+    ///
+    /// @return false if the parent is cancelled, or this is not its current run
+    static boolean appendStep(Sql sql, RunId run, String name) throws SQLException {
+        Operation step = Operation.step(name);
+        return sql.dialect() instanceof PostgresDialect
+                ? sql.update(PROGRESS_AND_APPEND, run.seq(), run.token(), step.stored(), "open") > 0
+                : sql.update(PROGRESS, run.seq(), run.token()) > 0 && insert(sql, run, step, false);
+    }
+
     private static boolean insert(Sql sql, RunId run, Operation operation, boolean isAside) throws SQLException {
         if (isAside && operation.isWorkOrWait()) {
             FailedAttempts.noteAttempt(sql, run);
         }
-        int current = sql.update("""
-                INSERT INTO $waits (seq, kind, name, expires, value, state)
-                SELECT seq, 'history', ?, {next token}, CAST({now} AS text), ? FROM $queue WHERE {run}
-                ON CONFLICT (seq, kind, name) DO UPDATE SET state = $waits.state
-                """, operation.stored(), isAside ? "aside" : "open", run.seq(), run.token());
+        int current = sql.update(APPEND, operation.stored(), isAside ? "aside" : "open", run.seq(), run.token());
         sql.dialect().tookToken(sql);
         return current > 0;
     }

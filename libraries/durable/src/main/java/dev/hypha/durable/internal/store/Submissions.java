@@ -78,15 +78,9 @@ public final class Submissions {
     /// Like [#step], for one that is probably not stored.
     public Optional<Stored> newStep(RunId parent, NewCall step) {
         return database.run(Database.Mode.BRIEF_TRANSACTION, true, sql -> {
-            // This also locks the parent's row, so that a cancellation either sees the step or prevents it.
-            int current = sql.update("""
-                    UPDATE $queue SET steps = 1, crashes = 0, lost = '', waiting = NULL
-                    WHERE seq = ? AND token = ? AND state = 'running' AND cancel = 0
-                    """, parent.seq(), parent.token());
-            if (current == 0) {
+            if (!History.appendStep(sql, parent, Names.stepName(step.id()))) {
                 return Optional.empty();
             }
-            History.append(sql, parent, History.Operation.step(Names.stepName(step.id())));
             return Optional.of(insert(sql, step, OptionalLong.of(parent.seq()), storeId, database.name()));
         });
     }
