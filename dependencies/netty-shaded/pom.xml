@@ -78,22 +78,38 @@
                 </filter>
               </filters>
               <relocations>
-                <!-- Only the packages: properties such as io.netty.maxDirectMemory keep their names. -->
+                <!-- Only the packages: properties such as io.netty.maxDirectMemory keep their names. One relocation with
+                     includes would match each of them against every name, which takes several times as long. -->
                 <relocation>
-                  <pattern>io.netty</pattern>
-                  <shadedPattern>hypha.shaded.io.netty</shadedPattern>
-                  <includes>
-                    <include>io.netty.bootstrap.**</include>
-                    <include>io.netty.buffer.**</include>
-                    <include>io.netty.channel.**</include>
-                    <include>io.netty.handler.**</include>
-                    <include>io.netty.internal.**</include>
-                    <include>io.netty.resolver.**</include>
-                    <include>io.netty.util.**</include>
-                  </includes>
+                  <pattern>io.netty.bootstrap.</pattern>
+                  <shadedPattern>hypha.shaded.io.netty.bootstrap.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.netty.buffer.</pattern>
+                  <shadedPattern>hypha.shaded.io.netty.buffer.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.netty.channel.</pattern>
+                  <shadedPattern>hypha.shaded.io.netty.channel.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.netty.handler.</pattern>
+                  <shadedPattern>hypha.shaded.io.netty.handler.</shadedPattern>
                   <excludes>
                     <exclude>io.netty.handler.ssl.noOpenSsl</exclude>
                   </excludes>
+                </relocation>
+                <relocation>
+                  <pattern>io.netty.internal.</pattern>
+                  <shadedPattern>hypha.shaded.io.netty.internal.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.netty.resolver.</pattern>
+                  <shadedPattern>hypha.shaded.io.netty.resolver.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.netty.util.</pattern>
+                  <shadedPattern>hypha.shaded.io.netty.util.</shadedPattern>
                 </relocation>
                 <!-- A native library takes the package of its classes from its own name. -->
                 <relocation>
