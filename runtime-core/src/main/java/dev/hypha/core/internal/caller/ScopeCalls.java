@@ -239,11 +239,9 @@ final class ScopeCalls<R> {
     private boolean isFull(int held) {
         if (window.isAdaptive() && step.isOver()) {
             step = TimeLimit.of(ScopeWindow.STEP);
-            window.adapt(
-                    (int) running.stream()
-                            .filter(each -> !each.handle.waitsToStart())
-                            .count(),
-                    succeeded + failed);
+            int waiting = (int)
+                    running.stream().filter(each -> each.handle.waitsToStart()).count();
+            window.adapt(running.size() - waiting, waiting, succeeded + failed);
         }
         return window.isFull(held);
     }

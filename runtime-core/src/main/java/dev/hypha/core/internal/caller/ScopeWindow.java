@@ -21,6 +21,9 @@ public final class ScopeWindow {
     private static final int SIZE_MIN = 2;
     private static final int SIZE_MAX = 65_536;
 
+    /// The window stops doubling when one in so many of its calls waits.
+    private static final int CALLS_PER_WAITING = 16;
+
     /// A node lets the calls of one class follow each other in a child process, so it must have enough of each.
     private static final int SPARE_PER_PROCESS_CLASS = 40;
 
@@ -85,11 +88,17 @@ public final class ScopeWindow {
 
     /// Takes one step. Short calls need a longer queue, so those that have ended in the step count too.
     ///
+    /// A distant or busy node reports only after several steps that a call waits. Until then the call counts as
+    /// started, and the window would double again and again. So it grows slowly once some calls are known to wait.
+    ///
     /// @param started the unfinished calls that are not known to wait
+    /// @param waiting the other unfinished calls
     /// @param ended all calls of the scope that have ended
-    void adapt(int started, long ended) {
+    void adapt(int started, int waiting, long ended) {
         int spare = processClasses.size() > 1 ? SPARE_PER_PROCESS_CLASS * processClasses.size() : SPARE;
-        size = Math.clamp(2L * started + (ended - endedBefore) + spare, SPARE, Math.min(2 * size, SIZE_MAX));
+        long reserve = ended - endedBefore + spare;
+        long growth = waiting > size / CALLS_PER_WAITING ? Math.min(size, reserve) : size;
+        size = Math.clamp(2L * started + reserve, SPARE, (int) Math.min(size + growth, SIZE_MAX));
         endedBefore = ended;
     }
 }

@@ -142,7 +142,7 @@ final class Consents<C> {
                 && line.size() >= BURST_GROUP
                 && now - line.lastGroupNanos < BURST_PAUSE_NANOS
                 && now - line.firstArrivalNanos < 8 * BURST_PAUSE_NANOS
-                && line.key.function().limit.endWithin(2 * KEPT_NANOS, now);
+                && line.key.function().endsWithin(2 * KEPT_NANOS, now);
     }
 
     /// Returns the consents of calls that will not start soon, and reports that a busy node has become full.

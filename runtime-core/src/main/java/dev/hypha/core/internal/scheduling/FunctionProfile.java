@@ -238,6 +238,11 @@ public final class FunctionProfile {
         return !computes || (rounds > 0 && work < SHORT_NANOS);
     }
 
+    /// Whether nothing shows that its calls take longer than a time. Only quick ones run without turns, and unmeasured.
+    boolean endsWithin(long nanos, long now) {
+        return quick.needTurns() ? limit.endWithin(nanos, now) : !background;
+    }
+
     /// Whether more than its first calls were long.
     boolean isSurelyLong() {
         return rounds >= FIRST_ROUNDS && !isShort();
@@ -246,6 +251,11 @@ public final class FunctionProfile {
     /// Whether its calls are likely to free their processors before they end.
     boolean oftenWaits() {
         return stillComputing < 0.9;
+    }
+
+    /// Whether nearly all of its calls wait at their first sample, as those do that run a program.
+    boolean waitsAtOnce() {
+        return stillComputing < 0.1;
     }
 
     /// What a new call counts. Less than a processor makes up for the time until a sample finds it waiting.

@@ -25,8 +25,8 @@ public final class RunningLoad<C> {
     }
 
     /// What one call adds.
-    record Part(Kind kind, int weight, boolean active) {
-        static final Part NONE = new Part(Kind.SHORT, 0, false);
+    record Part(Kind kind, int weight, boolean active, boolean needsCarrier) {
+        static final Part NONE = new Part(Kind.SHORT, 0, false, false);
     }
 
     final int processors;
@@ -40,6 +40,7 @@ public final class RunningLoad<C> {
     private int ofLong;
     private int ofBackground;
     private int ofPulled;
+    private int ofUndeclared;
     private int active;
     private int onCarriers;
 
@@ -149,7 +150,7 @@ public final class RunningLoad<C> {
         Kind kind = usage.abandoned || usage.function.isBackground()
                 ? Kind.BACKGROUND
                 : usage.isShort() ? Kind.SHORT : Kind.LONG;
-        Part part = new Part(kind, usage.weight(), usage.isActive());
+        Part part = new Part(kind, usage.weight(), usage.isActive(), usage.needsCarrier());
         add(usage, -1);
         usage.counted = part;
         add(usage, 1);
@@ -168,8 +169,9 @@ public final class RunningLoad<C> {
             usage.function.active += part.active ? sign : 0;
             ofPulled += usage.ticket.caller.kind == Caller.Kind.STORE ? weight : 0;
         }
+        ofUndeclared += usage.ticket.isDeclared() ? 0 : weight;
         active += part.active ? sign : 0;
-        onCarriers += part.active && !usage.function.isPooled ? sign : 0;
+        onCarriers += part.needsCarrier ? sign : 0;
     }
 
     // ---- samples
@@ -194,6 +196,9 @@ public final class RunningLoad<C> {
     // ---- reading
 
     boolean mayBeFreeSoon() {
+        if (ofUndeclared == 0) {
+            return false; // each change of the queue asks, and a large node watches many calls
+        }
         for (Usage<C> each : watched) {
             if (!each.isLong() && each.counted.weight > 0 && each.function.oftenWaits() && !each.ticket.isDeclared()) {
                 return true;
@@ -215,7 +220,7 @@ public final class RunningLoad<C> {
         return Math.max(0, active - abandoned().size());
     }
 
-    /// The same for those that have virtual threads, with abandoned ones.
+    /// The number of calls that compute on virtual threads, or are likely to, with abandoned ones.
     public int computingOnCarriers() {
         return onCarriers;
     }

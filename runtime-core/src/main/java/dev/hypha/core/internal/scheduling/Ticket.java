@@ -35,6 +35,9 @@ public final class Ticket<C> {
     final long sequence;
     final Needs needs;
 
+    /// The processors that it declares, or 0. Each decision asks several times.
+    private final int declared;
+
     State state = State.NEW;
 
     /// The line in which it waits, or has waited.
@@ -81,6 +84,7 @@ public final class Ticket<C> {
         this.priority = priority;
         this.sequence = sequence;
         this.needs = needs;
+        this.declared = needs.processors();
     }
 
     public void dueIn(long nanos) {
@@ -134,7 +138,7 @@ public final class Ticket<C> {
     }
 
     boolean isDeclared() {
-        return needs.processors() > 0;
+        return declared > 0;
     }
 
     /// Whether it waits for a processor only behind calls of its own function.
@@ -144,7 +148,7 @@ public final class Ticket<C> {
 
     /// How much of the node's processors it takes at its start.
     int weight() {
-        return isDeclared() ? needs.processors() * Usage.PROCESSOR : function.newWeight();
+        return isDeclared() ? declared * Usage.PROCESSOR : function.newWeight();
     }
 
     /// Whether it has a place within the limit of its function.

@@ -135,8 +135,13 @@ public final class Usage<C> {
         return !isLong() && ticket.isShort();
     }
 
-    /// Whether it uses a carrier of virtual threads, or is about to. The thread that samples may ask without the
-    /// queue's lock.
+    /// Whether it keeps a carrier of virtual threads, or is likely to. Carriers that nobody needs take processor time,
+    /// because they look for work.
+    boolean needsCarrier() {
+        return !function.isPooled && (activity == Activity.STARTS ? !function.waitsAtOnce() : activity.computes());
+    }
+
+    /// Whether it computes, or is about to. The thread that samples may ask without the queue's lock.
     public boolean isActive() {
         return activity == Activity.STARTS || activity.computes();
     }

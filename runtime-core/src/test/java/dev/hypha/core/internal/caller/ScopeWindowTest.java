@@ -21,7 +21,7 @@ class ScopeWindowTest {
             while (!window.isFull(held)) {
                 held++;
             }
-            window.adapt(Math.min(held, calls), 0);
+            window.adapt(Math.min(held, calls), Math.max(0, held - calls), 0);
         }
         return held;
     }
@@ -52,12 +52,30 @@ class ScopeWindowTest {
                 assertTrue(step < 100 || starts == processors, "a processor is idle in step " + step);
                 queued -= starts;
                 consented.add(starts);
-                far.adapt(held - queued, ended);
+                far.adapt(held - queued, queued, ended);
                 int spawns = Math.max(0, far.size() - held);
                 sent.add(spawns);
                 held += spawns;
             }
         }
+    }
+
+    /// Each call counts as started until its node reports that it waits.
+    @Test
+    void lateReportsDoNotMakeItGrowWithoutEnd() {
+        int processors = 24;
+        Queue<Integer> unreported = new ArrayDeque<>(Collections.nCopies(3, 0));
+        int held = 0;
+        int reported = 0;
+        for (int step = 0; step < 100; step++) {
+            reported += unreported.remove();
+            int waiting = Math.max(0, reported - processors);
+            window.adapt(held - waiting, waiting, 0);
+            int spawns = Math.max(0, window.size() - held);
+            unreported.add(spawns);
+            held += spawns;
+        }
+        assertTrue(held <= 16 * processors, held + " calls");
     }
 
     @Test

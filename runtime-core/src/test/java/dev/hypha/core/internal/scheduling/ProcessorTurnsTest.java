@@ -112,6 +112,37 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
         return call;
     }
 
+    /// The answer to a question would queue behind the batch, while the processors are idle.
+    @Test
+    void theFirstOfALargeBatchOfQuickCallsKeepTheirConsents() {
+        FunctionProfile quick = taking(1, 0);
+        quick.quick.needTurns = false;
+        for (int i = 1; i <= 1_000; i++) {
+            arrive(ticket("a" + i, quick, 0, 1));
+        }
+        pass(100);
+        assertEquals(Ticket.Consent.GIVEN, tickets.get("a250").consent);
+        assertTrue(tickets.get("a300").consent.isReturned());
+        pass(200);
+        assertTrue(tickets.get("a250").consent.isReturned());
+    }
+
+    @Test
+    void callsThatUsuallyWaitAtOnceGetCarriersOnlyWhenTheyCompute() {
+        activities = _ -> Activity.WAITS;
+        for (int i = 1; i <= 30; i++) {
+            arrive(ticket("a" + i, render, 0, 1));
+            assertTrue(i > 1 || queue.processors.computingOnCarriers() == 1);
+            pass(20);
+            endOldest();
+        }
+        arrive(ticket("a31", render, 0, 1));
+        assertEquals(0, queue.processors.computingOnCarriers());
+        activities = _ -> Activity.COMPUTES;
+        pass(20);
+        assertEquals(1, queue.processors.computingOnCarriers());
+    }
+
     @Test
     void priorityComesFirstAndThenCallersTakeTurns() {
         arrive("a", 6, render);
