@@ -195,7 +195,7 @@ batches in turns with the jars of a release, such as 21c5e9d; that SYSTEM is hyp
 
   calls [--peers] [SYSTEM...]
               calls to another JVM, against bare Netty and Hazelcast; a SYSTEM is hypha, hypha:uds, hypha:inline,
-              hypha:tls, netty-echo, netty-codec-vt or hazelcast
+              hypha:tls, hypha:tls-policy, hypha:grace, netty-echo, netty-codec-vt or hazelcast
   batches [--peers] [SYSTEM...]
               batches that compute on two workers of one core each, against a pool of two threads and Hazelcast's
               executor; a SYSTEM is hypha or hazelcast
