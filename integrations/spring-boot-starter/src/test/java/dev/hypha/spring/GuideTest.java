@@ -26,6 +26,7 @@ class GuideTest {
             import dev.hypha.durable.*;
             import dev.hypha.spring.test.*;
             import dev.hypha.testkit.cluster.*;
+            import java.nio.file.*;
             import java.sql.*;
             import org.junit.jupiter.api.*;
             import org.springframework.beans.factory.annotation.*;

@@ -3,9 +3,11 @@ package dev.hypha.durable;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.durable.internal.NodeWorkflowCheck;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// Replays [exported][DurableOperator#export] workflows with the code of a local runtime, and tells which of them a
 /// deployment of that code would block. For one thread.
@@ -92,6 +94,27 @@ public interface WorkflowCheck extends AutoCloseable {
     /// @throws DurableException if there is no export, or one cannot be read
     /// @throws InterruptedException if interrupted while waiting
     void replayAll(Path exports, Consumer<Result> results) throws InterruptedException;
+
+    /// Asserts in a test that the code repeats each history to its end, and that no workflow would be blocked.
+    ///
+    /// @param exports as for [#replayAll]
+    /// @return the results, with their warnings
+    /// @throws AssertionError with each call that does not fit
+    /// @throws DurableException if there is no export, or one cannot be read
+    /// @throws InterruptedException if interrupted while waiting
+    default List<Result> assertFit(Path exports) throws InterruptedException {
+        List<Result> results = new ArrayList<>();
+        replayAll(exports, results::add);
+        String misfits = results.stream()
+                .filter(each -> each.verdict() != Verdict.FITS)
+                .map(each ->
+                        "\n" + each.verdict() + " '" + each.id() + "' of " + each.function() + ": " + each.message())
+                .collect(Collectors.joining());
+        if (!misfits.isEmpty()) {
+            throw new AssertionError("the code does not fit the workflows in " + exports + ":" + misfits);
+        }
+        return List.copyOf(results);
+    }
 
     /// Deletes the temporary store.
     @Override

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,11 @@ public final class ClassPathCheck {
     static final String AFTER = "hypha.class-path.after";
     /// The folder of [BootJars], which is among the latter.
     static final String UNPACKED = "hypha.class-path.unpacked";
+
+    private static final String OF_BEANS = "the class path has a Spring Boot jar, but this command starts no Spring"
+            + " context, and replays with Hypha's versions of SLF4J and Logback. To check workflows that are methods of"
+            + " beans, run 'hypha durable export', and replay that file in a @SpringBootTest with"
+            + " @AutoConfigureWorkflowCheck; docs/checking-workflows.md shows how";
 
     /// The packages by which Hypha reaches servers and stores. A user may bring a newer version for that.
     private static final List<String> CLIENTS =
@@ -92,7 +98,7 @@ public final class ClassPathCheck {
             }
             // Other commands load nothing from the folder of functions.
             if (serves || words.contains("submit") || System.getProperty(GIVEN) != null) {
-                UNPRINTED.addAll(check.warnings());
+                UNPRINTED.addAll(check.warningsFor(words));
                 check.isolation().ifPresent(FunctionsLoader::install);
             }
         } catch (IOException e) {
@@ -130,6 +136,12 @@ public final class ClassPathCheck {
 
     /// Compares the user's packages with Hypha's, and returns all warnings. Call it once.
     List<String> warnings() throws IOException {
+        return warningsFor(List.of());
+    }
+
+    /// The same for a command. A check of workflows does not start a Spring application, so it says that instead of
+    /// asking for another build of that application.
+    List<String> warningsFor(List<String> words) throws IOException {
         if (before.isEmpty() && after.isEmpty()) {
             return warnings;
         }
@@ -145,6 +157,11 @@ public final class ClassPathCheck {
                 new FunctionsLoader(user, all.stream().filter(isOwn).toList());
         boolean isOfRun = properties.containsKey(OF_RUN);
         String unpacked = properties.getProperty(UNPACKED);
+        boolean checksApplication =
+                unpacked != null && Collections.indexOfSubList(words, List.of("durable", "check")) == 0;
+        if (checksApplication) {
+            warnings.add(OF_BEANS);
+        }
         for (ClassPathEntry entry : user) {
             SharedPackages.Overlap overlap = shared.with(entry);
             boolean isCopy = overlap.isCopy(); // even a copy would find Hypha's jars as its plug-ins
@@ -166,7 +183,7 @@ public final class ClassPathCheck {
             SharedPackages.Overlap lost = overlap.only(name -> loader.shares(name)
                     && !name.startsWith("com/fasterxml/") // only if Hypha's are newer
                     && !(isApplication && (name + "/").startsWith("dev/hypha/")));
-            if (!lost.packages().isEmpty()) {
+            if (!lost.packages().isEmpty() && !(isApplication && checksApplication)) {
                 warnings.add(lost.warning(isApplication ? entry.name() : entry.toString()));
             }
         }

@@ -157,6 +157,21 @@ class ClassPathCheckTest {
     }
 
     @Test
+    void aCheckOfWorkflowsNamesTheWayForBeansInsteadOfTheLibrariesOfASpringBootJar() throws IOException {
+        own = jar("lib/slf4j-2.jar", "org/slf4j/Logger.class");
+        Path unpacked = folder.resolve("unpacked");
+        jar("unpacked/lib/slf4j-1.jar", "org/slf4j/Logger.class");
+        properties.setProperty(ClassPathCheck.UNPACKED, unpacked.toString());
+        String shop = jar("shop.jar", "BOOT-INF/lib/slf4j-1.jar").toString();
+
+        List<String> ofCheck = check(shop, unpacked + "/lib/*").warningsFor(List.of("durable", "check"));
+
+        assertEquals(1, ofCheck.size(), ofCheck::toString);
+        assertTrue(ofCheck.getFirst().contains("@AutoConfigureWorkflowCheck"), ofCheck::toString);
+        assertOneWarning(check(shop, unpacked + "/lib/*"), "HYP-PATH-002 slf4j-1.jar");
+    }
+
+    @Test
     void nothingIsUnpackedOutsideTheFolder() throws IOException {
         Path jar = jar("odd.jar", "BOOT-INF/lib/../../outside");
 

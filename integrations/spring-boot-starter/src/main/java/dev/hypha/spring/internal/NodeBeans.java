@@ -40,7 +40,8 @@ public final class NodeBeans {
         }
     }
 
-    void addTo(LocalRuntimeBuilder runtime) {
+    /// Gives the beans to all nodes of a local runtime.
+    public void addTo(LocalRuntimeBuilder runtime) {
         all(RuntimeListener.class).forEach(runtime::listener);
         all(NodeSetup.class).forEach(runtime::setup);
         functionBeans.obtain().forEach(each -> each.bindTo(runtime));

@@ -160,8 +160,8 @@ public final class NodeWorkflowCheck implements WorkflowCheck {
             return new Finding(
                     Verdict.MISSING,
                     MISSING + call.function() + " is an instance method, and the check has no object for it; bind one,"
-                            + " or give the command --setups. For a Spring bean, check an export in a test, as"
-                            + " docs/checking-workflows.md shows");
+                            + " or give the command --setups. For a Spring bean, check an export in a @SpringBootTest"
+                            + " with @AutoConfigureWorkflowCheck, as docs/checking-workflows.md shows");
         }
         return new DryRun(context, scratch.claim(call, function.get()), function.get(), call.hasSucceeded())
                 .replay(PATIENCE);
