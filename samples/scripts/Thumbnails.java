@@ -38,6 +38,7 @@ class Thumbnails {
                     case Outcome.Failed(var _, var failure) -> progress.print(photo.input() + ": " + failure.message());
                 }
             }
+            if (scope.counts().failed() > 0) throw new IOException("some images have no thumbnail");
         }
     }
 }

@@ -16,10 +16,10 @@ class Transcode {
         try (DistributedRuntime runtime = DistributedRuntime.open();
                 JoinScope<DataFile> scope = runtime.<DataFile>scope().remember(Path.of(arguments[1], ".remembered"));
                 ProgressLine progress = ProgressLine.of(scope, videos.size())) {
-            for (var outcome : scope.each(videos, video -> TranscodeCalls.toMp4(DataFile.of(video)).retrying(RetryPolicy.upTo(3)))) {
-                if (outcome instanceof Outcome.Success(var mp4)) mp4.saveAs(Path.of(arguments[1], mp4.name()));
-                if (outcome instanceof Outcome.Failed(var _, var failure)) progress.print(failure.message());
-            }
+            for (var each : scope.eachInput(videos, video -> TranscodeCalls.toMp4(DataFile.of(video)).retrying(RetryPolicy.upTo(3))))
+                if (each.outcome() instanceof Outcome.Success(var mp4)) mp4.saveAs(Path.of(arguments[1], mp4.name()));
+                else if (each.outcome() instanceof Outcome.Failed(var _, var why)) progress.print(each.input() + ": " + why.message());
+            if (scope.counts().failed() > 0) throw new IOException("some videos were not converted");
         }
     }
 }
