@@ -87,6 +87,17 @@ class OwnersTest {
     }
 
     @Test
+    void aRefusalToFindNamesThatRequestAndTheRightThatItTakes() throws Exception {
+        teams.follow(2, OPERATOR, ORDERS);
+        operator.submit("foreign", payBack(), LATER);
+        assertHas(
+                assertRefused(DENIED, () -> orders.find("foreign", String.class)),
+                uriOf("orders") + " may not find the durable call 'foreign', which takes the right to call"
+                        + " shop.Bank.payBack");
+        assertHas(assertRefused(DENIED, () -> orders.submit("own", payBack())), "may not call shop.Bank.payBack");
+    }
+
+    @Test
     void aTeamAsksForARefundThatOnlyAnotherApproves() throws Exception {
         teams.follow(2, OPERATOR, ORDERS, asStepOf("shop.Bank.payBack", "shop.Orders.refund"));
         Submitted<String> refund = orders.submit("refund", refund());

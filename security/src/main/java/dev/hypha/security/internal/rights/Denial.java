@@ -3,9 +3,14 @@ package dev.hypha.security.internal.rights;
 import dev.hypha.security.Access;
 import dev.hypha.security.AccessDetails;
 import dev.hypha.security.Authorizer.Decision;
+import dev.hypha.security.Permission;
+import java.util.Set;
 
 /// A right that a caller lacks.
 record Denial(Access access, AccessDetails details, Decision decision) {
+    /// For these requests, the right to call says it all.
+    private static final Set<String> VERBS_OF_CALLS = Set.of("call", "start");
+
     static Denial ofOthersWork(Access access, Need.Choice choice, Owner owner) {
         return new Denial(
                 access, choice.details().ownedBy(owner.chain()), new Decision(false, "", "only its owner may"));
@@ -18,6 +23,18 @@ record Denial(Access access, AccessDetails details, Decision decision) {
 
     String message() {
         return access.caller() + " may not " + details.wish(access) + ", " + decision.because();
+    }
+
+    /// The refusal of a request. One that only reads may still take the right to call, so it is named first.
+    String messageFor(Action action) {
+        boolean isRightToCall = access.permission() == Permission.CALL
+                && details.signal().isEmpty()
+                && details.path().isEmpty();
+        if (action.kind() != Action.Kind.READ || VERBS_OF_CALLS.contains(action.verb()) || !isRightToCall) {
+            return message();
+        }
+        return access.caller() + " may not " + action.verb() + " " + action.object() + ", which takes the right to "
+                + details.wish(access) + "; " + decision.because();
     }
 
     /// The rule of a policy file that grants the right.
