@@ -7,7 +7,6 @@ import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Query;
 import dev.hypha.coordination.internal.state.Spaces;
-import dev.hypha.security.Permission;
 import dev.hypha.security.internal.rights.Action;
 import dev.hypha.security.internal.rights.Gate;
 import dev.hypha.security.internal.rights.Need;
@@ -19,13 +18,11 @@ import java.util.Optional;
 ///
 /// Nodes may use all spaces: any of them can become a member, and then has the data.
 record Admission(Gate gate) {
-    private static final String PREFIX = "dev.hypha.coordination.";
-    private static final Need READ_STATE = Need.of(Permission.READ_STATE, PREFIX + "operate");
-    private static final Need ADMINISTER = Need.of(Permission.ADMINISTER, PREFIX + "operate");
-    private static final Need ADMINISTER_PLANS =
-            Need.of(Permission.ADMINISTER, PREFIX + "write." + PlanRegisters.SPACE);
-    private static final Need READ_PLANS = Need.toCall(PREFIX + "read." + PlanRegisters.SPACE);
-    private static final Need SEE_ALL_PLANS = Need.of(Permission.READ_STATE, PREFIX + "read." + PlanRegisters.SPACE);
+    private static final Need READ_STATE = need(SpaceUse.READ.basicRightTo(Spaces.SYSTEM));
+    private static final Need ADMINISTER = need(SpaceUse.WRITE.basicRightTo(Spaces.SYSTEM));
+    private static final Need ADMINISTER_PLANS = need(SpaceUse.WRITE.rightToAllPlans());
+    private static final Need READ_PLANS = need(SpaceUse.READ.basicRightTo(PlanRegisters.SPACE));
+    private static final Need SEE_ALL_PLANS = need(SpaceUse.READ.rightToAllPlans());
 
     /// Clients of earlier releases need the registers for their own plans too, so `read-state` only stands in.
     private static final Need USE_ALL_PLANS = new Need(SEE_ALL_PLANS.choices(), Optional.of(Need.NOTHING), true);
@@ -55,7 +52,7 @@ record Admission(Gate gate) {
             case Request.Propose(var _, Command.Revoke(String lock, var _), var _) ->
                 admit(from, Action.change("release", "the lock '" + lock + "' by force"), ADMINISTER);
             case Request.Propose(var _, Command command, var _) -> denialOfWrite(from, command);
-            case Request.Read(Query.Turn turn, var _) -> denialOfUse(from, "write", turn.space(), ADMINISTER);
+            case Request.Read(Query.Turn turn, var _) -> denialOfUse(from, SpaceUse.WRITE, turn.space());
             case Request.Read(Query query, var _) -> denialOfRead(from, query);
         };
     }
@@ -75,14 +72,14 @@ record Admission(Gate gate) {
         } else if (space.equals(PlanRegisters.SPACE) && PlanRegisters.changesPlans(command)) {
             action = Action.change("write", "the registers of plans");
         } else {
-            return denialOfUse(from, "write", space, ADMINISTER);
+            return denialOfUse(from, SpaceUse.WRITE, space);
         }
-        action = action.needs(Need.toCall(PREFIX + "write." + space));
+        action = action.needs(need(SpaceUse.WRITE.basicRightTo(space)));
         if (space.equals(PlanRegisters.SPACE)) {
             action = action.needs(
                     PlanRegisters.evadesOwners(command)
                             ? ADMINISTER_PLANS
-                            : Need.toActAsNode(PREFIX + "write." + space));
+                            : Need.toActAsNode(SpaceUse.WRITE.rightToAllPlans().function()));
         }
         return gate.admit(List.of(from.identity()), action);
     }
@@ -95,21 +92,24 @@ record Admission(Gate gate) {
                     ? Optional.empty()
                     : Optional.of(from.identity() + " may not read the registers of all plans");
         }
-        return denialOfUse(from, "read", query.space(), READ_STATE);
+        return denialOfUse(from, SpaceUse.READ, query.space());
     }
 
-    private Optional<String> denialOfUse(PeerInfo from, String verb, String space, Need forSystem) {
+    private Optional<String> denialOfUse(PeerInfo from, SpaceUse use, String space) {
         if (from.hello().runsCalls()) {
             return Optional.empty();
         }
-        Need need = space.equals(Spaces.SYSTEM) ? forSystem : Need.toCall(PREFIX + verb + "." + space);
-        Action action = Action.read(verb, "the space " + space).needs(need);
+        Action action = Action.read(use.verb(), "the space " + space).needs(need(use.basicRightTo(space)));
         return gate.admit(
                 List.of(from.identity()), space.equals(PlanRegisters.SPACE) ? action.needs(USE_ALL_PLANS) : action);
     }
 
     private Optional<String> admit(PeerInfo from, Action action, Need ofClients) {
         return gate.admit(List.of(from.identity()), from.hello().runsCalls() ? action : action.needs(ofClients));
+    }
+
+    private static Need need(SpaceUse.Right right) {
+        return Need.of(right.permission(), right.function());
     }
 
     private boolean allows(PeerInfo from, Need need) {

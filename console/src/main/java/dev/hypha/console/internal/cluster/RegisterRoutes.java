@@ -11,7 +11,7 @@ import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.SpaceUsage;
 import dev.hypha.coordination.Versioned;
-import dev.hypha.security.Permission;
+import dev.hypha.coordination.internal.SpaceUse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,6 @@ import java.util.Optional;
 
 /// The routes for registers and spaces, and for releasing a lock. A user needs the permissions that a client would.
 final class RegisterRoutes {
-    private static final String SYSTEM_SPACE = "hypha";
-    private static final String PLANS_SPACE = "rollout";
     private static final QueryParameter<String> KEY = QueryParameter.text("key", "Only the register with this key.");
     private static final QueryParameter<String> PREFIX = QueryParameter.text("prefix", "The beginning of the keys.");
 
@@ -75,30 +73,19 @@ final class RegisterRoutes {
                         .answers(LockRelease.class, translated(this::release)));
     }
 
-    private Registers<RawValue> registers(ApiRequest request, String verb, Permission forOperators) {
-        guardPlans(request, verb, forOperators);
+    private Registers<RawValue> registers(ApiRequest request, SpaceUse use) {
         String space = request.path("space");
-        if (space.equals(SYSTEM_SPACE)) {
-            request.user().require(forOperators, "dev.hypha.coordination.operate");
-        } else {
-            request.user().require(Permission.CALL, "dev.hypha.coordination." + verb + "." + space);
-        }
+        use.rightsTo(space, request.user().hasPolicyVersion())
+                .forEach(right -> request.user().require(right.permission(), right.function()));
         return coordination.registers(space, RawValue.class);
     }
 
-    /// The registers of plans have the work and the owners of all teams, and the console uses them with its own rights.
-    private static void guardPlans(ApiRequest request, String verb, Permission permission) {
-        if (request.path("space").equals(PLANS_SPACE) && request.user().hasPolicyVersion()) {
-            request.user().require(permission, "dev.hypha.coordination." + verb + "." + PLANS_SPACE);
-        }
-    }
-
     private Registers<RawValue> writable(ApiRequest request) {
-        return registers(request, "write", Permission.ADMINISTER);
+        return registers(request, SpaceUse.WRITE);
     }
 
     private RegisterList list(ApiRequest request) throws InterruptedException {
-        Registers<RawValue> registers = registers(request, "read", Permission.READ_STATE);
+        Registers<RawValue> registers = registers(request, SpaceUse.READ);
         String key = request.get(KEY);
         String prefix = request.get(PREFIX);
         Map<String, Versioned<RawValue>> found = key.isEmpty()

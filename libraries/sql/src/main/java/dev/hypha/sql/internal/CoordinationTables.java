@@ -7,6 +7,7 @@ import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.LockInfo;
 import dev.hypha.coordination.SpaceUsage;
 import dev.hypha.coordination.Topology;
+import dev.hypha.coordination.internal.SpaceUse;
 import dev.hypha.security.Access;
 import dev.hypha.security.Permission;
 import dev.hypha.sql.spi.ClusterScan;
@@ -21,11 +22,6 @@ import java.util.function.Consumer;
 /// The tables of locks, registers and consensus groups. Coordination has the rights of this process, so each reader
 /// checks those of the user, as a node would check a client's.
 public final class CoordinationTables implements TableProvider {
-    private static final String SYSTEM_SPACE = "hypha";
-
-    /// Has the plans of all owners.
-    private static final String PLANS_SPACE = "rollout";
-
     record LockRow(
             String name,
             String space,
@@ -77,11 +73,9 @@ public final class CoordinationTables implements TableProvider {
 
     /// A space that the query names must be allowed. Another one that is denied counts as missing.
     private static boolean admits(ClusterScan scan, String space) {
-        Permission permission = space.equals(SYSTEM_SPACE) ? Permission.READ_STATE : Permission.CALL;
-        String function = "dev.hypha.coordination." + (space.equals(SYSTEM_SPACE) ? "operate" : "read." + space);
-        boolean needsReader = space.equals(PLANS_SPACE) && scan.users().stream().anyMatch(Requester::hasPolicyVersion);
-        return admits(scan, space, permission, function)
-                && (!needsReader || admits(scan, space, Permission.READ_STATE, function));
+        boolean hasPolicyVersion = scan.users().stream().anyMatch(Requester::hasPolicyVersion);
+        return SpaceUse.READ.rightsTo(space, hasPolicyVersion).stream()
+                .allMatch(right -> admits(scan, space, right.permission(), right.function()));
     }
 
     private static boolean admits(ClusterScan scan, String space, Permission permission, String function) {
