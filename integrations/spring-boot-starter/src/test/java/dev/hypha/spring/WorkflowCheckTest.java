@@ -14,6 +14,7 @@ import dev.hypha.spring.test.AutoConfigureWorkflowCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,8 +70,7 @@ class WorkflowCheckTest {
         application("calls.db").run(context -> {
             Durable durable = context.getBean(Durable.class);
             Submitted<Void> refund = durable.submit("refund/1", WorkflowCheckTest_RefundsCalls.refund());
-            durable.ask("refund/1", "approve", "once", "ann", String.class, LONG)
-                    .orElseThrow();
+            assertEquals(Optional.of("thanks"), durable.ask("refund/1", "approve", "1", "ann", String.class, LONG));
             refund.join();
             Files.writeString(export, durable.operator().export("refund/1"));
         });
