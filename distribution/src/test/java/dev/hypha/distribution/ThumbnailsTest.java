@@ -49,7 +49,7 @@ class ThumbnailsTest extends RunFixture {
         one.assertClean();
         Files.delete(pipe);
         two.boot();
-        String output = runOn("big-1,big-2", SAMPLE, "in", "out").endsWith(0);
+        String output = runOn("big-1,big-2", SAMPLE, "in", "out").endsWith(1);
 
         System.out.println(first.output() + "\n" + output);
         assertHas(output, " remembered", "in/notes.txt: ", "not an image", "in/film.mp4: ", "2 threw");

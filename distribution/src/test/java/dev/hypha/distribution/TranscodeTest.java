@@ -78,9 +78,9 @@ class TranscodeTest extends RunFixture {
         first.kill();
         Await.value(machines::processes, List::isEmpty);
         Files.delete(slow);
-        String output = run(command).endsWith(0);
+        String output = run(command).endsWith(1);
 
-        assertHas(output, " remembered", "ffmpeg has ended with exit code 1", "notes.txt");
+        assertHas(output, " remembered", "ffmpeg has ended with exit code 1", "in/notes.txt: ");
         for (String each : videos) {
             Path plain = folder.resolve("plain.mp4");
             Programs.run(ffmpeg, "-y", "-v", "error", "-i", folder.resolve("in/" + each), plain);

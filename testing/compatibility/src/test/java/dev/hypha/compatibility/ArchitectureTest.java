@@ -78,6 +78,8 @@ class ArchitectureTest {
 
             # Backups of registers are commands, and no API.
             coordination.internal.backup: cli
+            # Whoever uses a space for a user asks for the rights that a node asks of a client.
+            coordination.internal.SpaceUse: console sql
 
             # The formats with schemas share the registry's protocol, and how results fill a schema.
             stream.kafka.internal: stream-avro stream-protobuf

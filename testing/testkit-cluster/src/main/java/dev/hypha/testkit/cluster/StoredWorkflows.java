@@ -4,9 +4,7 @@ import dev.hypha.durable.WorkflowCheck;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.local.LocalRuntimeBuilder;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// Replays exported workflows with the code on a test's class path. It needs `dev.hypha:durable`, and
 /// [WorkflowCheck] says what runs.
@@ -36,19 +34,9 @@ public final class StoredWorkflows {
     /// @throws InterruptedException if interrupted while waiting
     public static List<WorkflowCheck.Result> assertFit(Path exports, LocalRuntimeBuilder node)
             throws InterruptedException {
-        List<WorkflowCheck.Result> results = new ArrayList<>();
         try (LocalRuntime runtime = node.start();
                 WorkflowCheck check = WorkflowCheck.start(runtime)) {
-            check.replayAll(exports, results::add);
+            return check.assertFit(exports);
         }
-        String misfits = results.stream()
-                .filter(each -> each.verdict() != WorkflowCheck.Verdict.FITS)
-                .map(each ->
-                        "\n" + each.verdict() + " '" + each.id() + "' of " + each.function() + ": " + each.message())
-                .collect(Collectors.joining());
-        if (!misfits.isEmpty()) {
-            throw new AssertionError("the code does not fit the workflows in " + exports + ":" + misfits);
-        }
-        return List.copyOf(results);
     }
 }
