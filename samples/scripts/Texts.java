@@ -3,7 +3,6 @@ import module java.base;
 import dev.hypha.*;
 import dev.hypha.annotations.DistributedFunction;
 import org.apache.tika.Tika;
-import org.apache.tika.metadata.Metadata;
 
 /// Extracts the text of each PDF, Office or other document of a folder: hypha run [--ssh HOSTS] Texts.java IN OUT
 class Texts {
@@ -11,7 +10,7 @@ class Texts {
 
     @DistributedFunction(idempotent = true)
     static String extract(byte[] document) throws Exception {
-        return TIKA.parseToString(new ByteArrayInputStream(document), new Metadata(), -1); // -1: of any length
+        return TIKA.parseToString(new ByteArrayInputStream(document), new org.apache.tika.metadata.Metadata(), -1); // -1: of any length
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -21,7 +20,8 @@ class Texts {
         try (DistributedRuntime runtime = DistributedRuntime.open(); JoinScope<String> scope = runtime.scope()) {
             for (var each : scope.eachInput(List.of(files), file -> TextsCalls.extract(read(file)).named(file.getName())))
                 if (each.outcome() instanceof Outcome.Success(var text)) Files.writeString(out.resolve(each.input().getName() + ".txt"), text);
-        } // the summary names what has failed
+            if (scope.counts().failed() > 0) throw new IOException("some documents have no text; the summary names them");
+        }
     }
 
     static byte[] read(File file) {
