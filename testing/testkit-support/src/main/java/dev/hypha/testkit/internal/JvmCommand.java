@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The command that starts a JVM for a test.
@@ -24,6 +26,7 @@ public final class JvmCommand {
     private final List<String> options = new ArrayList<>(LEAN);
     private final Map<String, String> variables = new HashMap<>();
     private List<Path> classPath = ownClassPath();
+    private Predicate<Path> isArchived = _ -> true;
 
     private JvmCommand(String main, List<String> arguments) {
         this.main = main;
@@ -85,6 +88,13 @@ public final class JvmCommand {
         return classPath(paths(entries));
     }
 
+    /// Archives only the classes of some entries of the class path, and moves these to its front. So class paths that
+    /// are each used too rarely for an archive share one for what they have in common.
+    public JvmCommand archiving(List<Path> entries) {
+        isArchived = Set.copyOf(entries)::contains;
+        return this;
+    }
+
     /// Adds options of the JVM. They come last, and so replace the values of earlier ones.
     public JvmCommand options(String... more) {
         options.addAll(List.of(more));
@@ -113,7 +123,7 @@ public final class JvmCommand {
             throw new IllegalStateException("this test starts a JVM for " + main + "; give it @Tag(\"process\")");
         }
         List<String> command = new ArrayList<>(List.of(java()));
-        command.addAll(SharedClasses.options(classPath));
+        command.addAll(SharedClasses.options(classPath, isArchived));
         coverageAgent().ifPresent(command::add);
         command.addAll(options);
         command.add(main);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,12 +58,15 @@ public final class SharedClasses {
     }
 
     /// Returns the options for one JVM: its class path, and those for sharing.
-    static synchronized List<String> options(List<Path> classPath) throws IOException {
+    static synchronized List<String> options(List<Path> classPath, Predicate<Path> isArchived) throws IOException {
         if (!isOn()) {
             return List.of("-cp", text(classPath));
         }
-        List<String> options = new ArrayList<>(List.of("-cp", jarsFirst(classPath)));
-        options.addAll(of(classPath).nextOptions());
+        List<Path> archived = classPath.stream().filter(isArchived).toList();
+        List<Path> all = Stream.concat(archived.stream(), classPath.stream().filter(isArchived.negate()))
+                .toList();
+        List<String> options = new ArrayList<>(List.of("-cp", jarsFirst(all)));
+        options.addAll(of(archived).nextOptions());
         return options;
     }
 
@@ -117,8 +121,11 @@ public final class SharedClasses {
         }
         if (Files.exists(archive)) {
             tried = true;
-            // The JVM's remarks on the archive must not mix with the output that tests read.
-            return List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off,aot*=off");
+            return List.of(
+                    "-XX:SharedArchiveFile=" + archive,
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:ArchiveRelocationMode=0", // at a random address, each pointer in it would have to be changed
+                    "-Xlog:cds*=off,aot*=off"); // its remarks must not mix with the output that tests read
         }
         if (tried) {
             return List.of();
@@ -153,6 +160,7 @@ public final class SharedClasses {
         command.addAll(JvmCommand.LEAN);
         command.addAll(List.of(
                 "-Xshare:dump",
+                "-Xmixed", // else it only interprets, so that each dump has the same bytes
                 "-XX:+AOTClassLinking",
                 "-XX:SharedClassListFile=" + Files.write(temporary(".list"), classes),
                 "-XX:SharedArchiveFile=" + made));
