@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// A client that spawns calls that compute, and then asks the nodes which of them they have begun.
@@ -35,24 +36,22 @@ public class Batch {
         return numbers;
     }
 
-    /// @param arguments the endpoint of a node, the number of nodes, and the number of calls
-    public static void main(String[] arguments) throws Exception {
-        try (ClusterRuntime runtime = Failing.connect(arguments[0])) {
-            List<NodeId> nodes = Main.nodes(runtime, Integer.parseInt(arguments[1]));
-            // This also connects to all nodes, so that each can get a share.
-            System.out.println("begun before: " + begunOn(nodes, runtime).stream().flatMap(List::stream).toList());
-            List<JoinHandle<Integer>> calls = IntStream.range(0, Integer.parseInt(arguments[2]))
-                    .mapToObj(number -> runtime.spawn(BatchCalls.square(number)))
-                    .toList();
-            List<Integer> results = new ArrayList<>();
-            for (JoinHandle<Integer> each : calls) {
-                results.add(each.join());
-            }
-            List<List<Integer>> begun = begunOn(nodes, runtime);
-            System.out.println("results: " + results);
-            System.out.println("begun: " + begun.stream().flatMap(List::stream).sorted().toList());
-            System.out.println("idle nodes: " + begun.stream().filter(List::isEmpty).count());
+    /// @param arguments the number of nodes and the number of calls
+    public static void run(ClusterRuntime runtime, List<String> arguments, Consumer<String> out) throws Exception {
+        List<NodeId> nodes = Main.nodes(runtime, Integer.parseInt(arguments.get(0)));
+        // This also connects to all nodes, so that each can get a share.
+        out.accept("begun before: " + begunOn(nodes, runtime).stream().flatMap(List::stream).toList());
+        List<JoinHandle<Integer>> calls = IntStream.range(0, Integer.parseInt(arguments.get(1)))
+                .mapToObj(number -> runtime.spawn(BatchCalls.square(number)))
+                .toList();
+        List<Integer> results = new ArrayList<>();
+        for (JoinHandle<Integer> each : calls) {
+            results.add(each.join());
         }
+        List<List<Integer>> begun = begunOn(nodes, runtime);
+        out.accept("results: " + results);
+        out.accept("begun: " + begun.stream().flatMap(List::stream).sorted().toList());
+        out.accept("idle nodes: " + begun.stream().filter(List::isEmpty).count());
     }
 
     private static List<List<Integer>> begunOn(List<NodeId> nodes, ClusterRuntime runtime) throws InterruptedException {

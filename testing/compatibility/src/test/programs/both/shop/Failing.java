@@ -9,7 +9,8 @@ import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.cluster.ClusterRuntime;
 import java.io.FileNotFoundException;
-import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 
 /// Functions that fail however often they are tried, and a client of either state that calls one.
 public class Failing {
@@ -29,27 +30,18 @@ public class Failing {
                 .join();
     }
 
-    /// @param arguments an endpoint, and the node that is to run the call
-    public static void main(String[] arguments) throws Exception {
-        try (ClusterRuntime runtime = connect(arguments[0])) {
-            Main.nodes(runtime, 2);
+    /// @param arguments the one of three nodes that is to run the call
+    public static void run(ClusterRuntime runtime, List<String> arguments, Consumer<String> out) throws Exception {
+        try {
+            Main.nodes(runtime, 3);
             runtime.spawn(FailingCalls.readAll("orders.csv")
                             .retrying(RetryPolicy.upTo(3))
-                            .on(Placement.onNode(new NodeId(arguments[1]))))
+                            .on(Placement.onNode(new NodeId(arguments.get(0)))))
                     .join();
         } catch (CallFailedException e) {
             Failure.Threw threw = (Failure.Threw) e.failure();
-            System.out.println("ended with " + threw.thrown().cause().orElseThrow().headline() + " in "
+            out.accept("ended with " + threw.thrown().cause().orElseThrow().headline() + " in "
                     + threw.thrown().frames().getLast().getMethodName());
         }
-    }
-
-    static ClusterRuntime connect(String endpoint) throws Exception {
-        return ClusterRuntime.builder()
-                .cluster("shop")
-                .client()
-                .peers(endpoint)
-                .connectTimeout(Duration.ofMinutes(2))
-                .start();
     }
 }

@@ -2,6 +2,8 @@ package shop;
 
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.cluster.ClusterRuntime;
+import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /// A function that logs, and a client of either state that calls it.
@@ -11,10 +13,8 @@ public class Logging {
         LoggerFactory.getLogger(Logging.class).warn(message, new IllegalStateException(message));
     }
 
-    /// @param arguments an endpoint, and the message
-    public static void main(String[] arguments) throws Exception {
-        try (ClusterRuntime runtime = Failing.connect(arguments[0])) {
-            runtime.spawn(LoggingCalls.warn(arguments[1])).join();
-        }
+    /// @param arguments the message
+    public static void run(ClusterRuntime runtime, List<String> arguments, Consumer<String> out) throws Exception {
+        runtime.spawn(LoggingCalls.warn(arguments.get(0))).join();
     }
 }

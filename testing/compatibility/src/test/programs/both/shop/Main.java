@@ -9,29 +9,22 @@ import dev.hypha.Placement;
 import dev.hypha.cluster.ClusterRuntime;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A client of either state.
 public class Main {
     private static final int ROUNDS = 20;
 
-    public static void main(String[] arguments) throws Exception {
-        try (ClusterRuntime runtime = ClusterRuntime.builder()
-                .cluster("shop")
-                .client()
-                .peers(arguments[1])
-                .connectTimeout(Duration.ofMinutes(2))
-                .start()) {
-            System.out.println(
-                    switch (arguments[0]) {
-                        case "walk" -> walk(runtime, arguments[2]);
-                        case "load" -> load(runtime, Path.of(arguments[2]));
-                        case "echo" -> echo(runtime, nodes(runtime, Integer.parseInt(arguments[2])));
-                        default -> count(runtime, nodes(runtime, Integer.parseInt(arguments[2])));
-                    });
-        }
+    public static void run(ClusterRuntime runtime, List<String> arguments, Consumer<String> out) throws Exception {
+        out.accept(
+                switch (arguments.get(0)) {
+                    case "walk" -> walk(runtime, arguments.get(1), out);
+                    case "load" -> load(runtime, Path.of(arguments.get(1)), out);
+                    case "echo" -> echo(runtime, nodes(runtime, Integer.parseInt(arguments.get(1))));
+                    default -> count(runtime, nodes(runtime, Integer.parseInt(arguments.get(1))));
+                });
     }
 
     /// Waits until all nodes are in view.
@@ -49,14 +42,14 @@ public class Main {
     }
 
     /// Has a task run that another node takes over.
-    private static String walk(ClusterRuntime runtime, String folder) throws Exception {
+    private static String walk(ClusterRuntime runtime, String folder, Consumer<String> out) throws Exception {
         JoinHandle<Orders.Steps> walk = runtime.spawn(OrdersCalls.walk(100, folder));
-        System.out.println("sees " + nodes(runtime, 2));
+        out.accept("sees " + nodes(runtime, 2));
         return "walked " + walk.join();
     }
 
     /// Calls wherever there is room, until there is a file `stop`.
-    private static String load(ClusterRuntime runtime, Path folder) throws Exception {
+    private static String load(ClusterRuntime runtime, Path folder, Consumer<String> out) throws Exception {
         int calls = 0;
         List<String> lostOn = new ArrayList<>();
         List<Order> sent = orders(10);
@@ -77,7 +70,7 @@ public class Main {
                 }
             }
             if (calls == 100) {
-                System.out.println("under load");
+                out.accept("under load");
             }
         }
         return calls + " calls were right; lost on " + lostOn;

@@ -6,8 +6,8 @@ import dev.hypha.Placement;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.annotations.OwnProcess;
 import dev.hypha.cluster.ClusterRuntime;
-import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// A batch in child processes, one of whose inputs ends its child.
@@ -21,29 +21,23 @@ public class Scans {
         return page;
     }
 
-    /// @param arguments an endpoint, and the nodes that each get the bad input
-    public static void main(String[] arguments) throws InterruptedException {
-        try (ClusterRuntime runtime = ClusterRuntime.builder()
-                .cluster("shop")
-                .client()
-                .peers(arguments[0])
-                .connectTimeout(Duration.ofMinutes(2))
-                .start()) {
-            List<JoinHandle<Integer>> good = IntStream.rangeClosed(1, 100)
-                    .mapToObj(page -> runtime.spawn(ScansCalls.read(page)))
-                    .toList();
-            for (String node : List.of(arguments).subList(1, arguments.length)) {
-                Placement there = Placement.onNode(new NodeId(node));
-                JoinHandle<Integer> bad = runtime.spawn(ScansCalls.read(-1).on(there));
-                System.out.println(node + " ends the bad one as " + outcomeOf(bad));
-                System.out.println(node + " then reads " + outcomeOf(runtime.spawn(ScansCalls.read(7).on(there))));
-            }
-            int sum = 0;
-            for (JoinHandle<Integer> each : good) {
-                sum += each.join();
-            }
-            System.out.println("the sum is " + sum);
+    /// @param arguments the nodes that each get the bad input
+    public static void run(ClusterRuntime runtime, List<String> arguments, Consumer<String> out)
+            throws InterruptedException {
+        List<JoinHandle<Integer>> good = IntStream.rangeClosed(1, 100)
+                .mapToObj(page -> runtime.spawn(ScansCalls.read(page)))
+                .toList();
+        for (String node : arguments) {
+            Placement there = Placement.onNode(new NodeId(node));
+            JoinHandle<Integer> bad = runtime.spawn(ScansCalls.read(-1).on(there));
+            out.accept(node + " ends the bad one as " + outcomeOf(bad));
+            out.accept(node + " then reads " + outcomeOf(runtime.spawn(ScansCalls.read(7).on(there))));
         }
+        int sum = 0;
+        for (JoinHandle<Integer> each : good) {
+            sum += each.join();
+        }
+        out.accept("the sum is " + sum);
     }
 
     private static Object outcomeOf(JoinHandle<Integer> call) throws InterruptedException {

@@ -9,7 +9,8 @@ import dev.hypha.cluster.ClusterRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 
 /// A client of today that passes files, which released nodes know nothing of.
 public class Invoices {
@@ -18,25 +19,19 @@ public class Invoices {
         return invoice;
     }
 
-    /// @param arguments an endpoint, a file, and a released node
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        try (ClusterRuntime runtime = ClusterRuntime.builder()
-                .cluster("shop")
-                .client()
-                .peers(arguments[0])
-                .connectTimeout(Duration.ofMinutes(2))
-                .start()) {
-            DataFile invoice = DataFile.of(Path.of(arguments[1]));
-            StringBuilder read = new StringBuilder();
-            for (int i = 0; i < 10; i++) {
-                read.append(Files.readString(runtime.spawn(InvoicesCalls.same(invoice)).join().path()));
-            }
-            System.out.println("has read " + read);
-            try {
-                runtime.spawn(InvoicesCalls.same(invoice).on(Placement.onNode(new NodeId(arguments[2])))).join();
-            } catch (CallFailedException e) {
-                System.out.println("the pinned call says " + e.getMessage());
-            }
+    /// @param arguments a file and a released node
+    public static void run(ClusterRuntime runtime, List<String> arguments, Consumer<String> out)
+            throws IOException, InterruptedException {
+        DataFile invoice = DataFile.of(Path.of(arguments.get(0)));
+        StringBuilder read = new StringBuilder();
+        for (int i = 0; i < 10; i++) {
+            read.append(Files.readString(runtime.spawn(InvoicesCalls.same(invoice)).join().path()));
+        }
+        out.accept("has read " + read);
+        try {
+            runtime.spawn(InvoicesCalls.same(invoice).on(Placement.onNode(new NodeId(arguments.get(1))))).join();
+        } catch (CallFailedException e) {
+            out.accept("the pinned call says " + e.getMessage());
         }
     }
 }

@@ -53,9 +53,8 @@ final class BusyCluster implements AutoCloseable {
 
     /// Starts all nodes and their work with a released version.
     void found(ReleasedState state) throws Exception {
-        try (URLClassLoader loader = state.loader()) {
-            ReleasedState.within(loader, () -> issueCertificates(Commands.of(loader)));
-        }
+        URLClassLoader loader = state.loader();
+        ReleasedState.within(loader, () -> issueCertificates(Commands.of(loader)));
         for (String node : NODES) {
             start(node, Program.withStream("released", state.classPath()));
         }

@@ -17,6 +17,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 
 /// The class path of these tests: the current code of Hypha, and the libraries.
 final class ClassPath {
@@ -69,6 +70,13 @@ final class ClassPath {
         return entries().stream().filter(each -> !TODAY.contains(each)).toList();
     }
 
+    /// The libraries without the relocated Netty, of which releases have their own.
+    static List<Path> librariesOfAllVersions() {
+        return libraries().stream()
+                .filter(each -> !each.toString().contains("netty-shaded"))
+                .toList();
+    }
+
     private static boolean isOwn(Path entry) {
         if (Files.isDirectory(entry)) {
             return !Files.exists(entry.resolve("hypha/shaded"));
@@ -85,6 +93,7 @@ final class ClassPath {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Set<String> names = new HashSet<>();
         try (JarOutputStream out = new JarOutputStream(bytes)) {
+            out.setLevel(Deflater.NO_COMPRESSION);
             for (Path entry : today()) {
                 for (Path file : classesIn(entry)) {
                     String name = (Files.isDirectory(entry) ? entry.relativize(file) : file)

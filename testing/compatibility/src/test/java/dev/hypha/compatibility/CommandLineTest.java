@@ -29,11 +29,10 @@ class CommandLineTest {
     @ParameterizedTest
     @MethodSource("states")
     void everyCommandAndOptionIsThere(ReleasedState state) throws Exception {
-        try (URLClassLoader loader = state.loader()) {
-            compare(
-                    Commands.of(loader).getCommandSpec(),
-                    Commands.of(getClass().getClassLoader()).getCommandSpec());
-        }
+        URLClassLoader loader = state.loader();
+        compare(
+                Commands.of(loader).getCommandSpec(),
+                Commands.of(getClass().getClassLoader()).getCommandSpec());
         assertTrue(seen > 200, () -> "the comparison is blind: it saw " + seen + " options");
         assertEquals("", String.join("\n", broken));
     }

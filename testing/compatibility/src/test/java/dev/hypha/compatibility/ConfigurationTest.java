@@ -32,41 +32,39 @@ class ConfigurationTest {
     @ParameterizedTest
     @MethodSource("states")
     void everyKeyIsThereWithItsDefaultAndVariable(ReleasedState state) throws Exception {
-        try (URLClassLoader loader = state.loader()) {
-            Map<String, String> then = ReleasedState.within(loader, () -> keys(releasedKeys(loader)));
-            Map<String, String> now = keys(todaysKeys());
-            now.keySet().retainAll(then.keySet());
+        URLClassLoader loader = state.loader();
+        Map<String, String> then = ReleasedState.within(loader, () -> keys(releasedKeys(loader)));
+        Map<String, String> now = keys(todaysKeys());
+        now.keySet().retainAll(then.keySet());
 
-            assertTrue(then.size() > 40, () -> "the comparison is blind: it saw " + then);
-            assertEquals(then, now);
-        }
+        assertTrue(then.size() > 40, () -> "the comparison is blind: it saw " + then);
+        assertEquals(then, now);
     }
 
     @ParameterizedTest
     @MethodSource("states")
     void everyOptionOfACheckpointStoreIsThere(ReleasedState state) throws Exception {
-        try (URLClassLoader loader = state.loader()) {
-            Map<String, CheckpointStoreProvider> now = new TreeMap<>();
-            ServiceLoader.load(CheckpointStoreProvider.class).forEach(each -> now.put(each.name(), each));
-            Class<?> type = loader.loadClass(CheckpointStoreProvider.class.getName());
-            Set<String> seen = new TreeSet<>();
-            for (Object then : ServiceLoader.load(type, loader)) {
-                String name = (String) type.getMethod("name").invoke(then);
-                seen.add(name);
-                CheckpointStoreProvider same = now.get(name);
-                assertNotNull(same, () -> "there is no store " + name);
-                assertTrue(
-                        same.options()
-                                .containsAll((Set<?>) type.getMethod("options").invoke(then)),
-                        name);
-                assertTrue(
-                        ((Set<?>) type.getMethod("requiredOptions").invoke(then)).containsAll(same.requiredOptions()),
-                        name);
-                assertEquals(type.getMethod("isShared").invoke(then), same.isShared(), name);
-            }
-            assertEquals(state.has("storage-s3"), seen.remove("s3"));
-            assertEquals(Set.of("file", "jdbc", "memory", "redis", "rocksdb"), seen);
+        URLClassLoader loader = state.loader();
+        Map<String, CheckpointStoreProvider> now = new TreeMap<>();
+        ServiceLoader.load(CheckpointStoreProvider.class).forEach(each -> now.put(each.name(), each));
+        Class<?> type = loader.loadClass(CheckpointStoreProvider.class.getName());
+        Set<String> seen = new TreeSet<>();
+        for (Object then : ServiceLoader.load(type, loader)) {
+            String name = (String) type.getMethod("name").invoke(then);
+            seen.add(name);
+            CheckpointStoreProvider same = now.get(name);
+            assertNotNull(same, () -> "there is no store " + name);
+            assertTrue(
+                    same.options()
+                            .containsAll((Set<?>) type.getMethod("options").invoke(then)),
+                    name);
+            assertTrue(
+                    ((Set<?>) type.getMethod("requiredOptions").invoke(then)).containsAll(same.requiredOptions()),
+                    name);
+            assertEquals(type.getMethod("isShared").invoke(then), same.isShared(), name);
         }
+        assertEquals(state.has("storage-s3"), seen.remove("s3"));
+        assertEquals(Set.of("file", "jdbc", "memory", "redis", "rocksdb"), seen);
     }
 
     /// Released commands for operators took the cluster and several peers from variables, and several peers from one

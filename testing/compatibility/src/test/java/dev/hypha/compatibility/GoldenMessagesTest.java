@@ -86,14 +86,13 @@ class GoldenMessagesTest {
     @ParameterizedTest
     @MethodSource("states")
     void eachReleasedMessageMeansTheSameInBothDirections(ReleasedState state) throws Exception {
-        try (URLClassLoader loader = state.loader()) {
-            List<MessageFormat> released = ReleasedState.within(loader, () -> MessageFormat.all(loader));
-            List<MessageFormat> current = MessageFormat.all(TODAY);
-            for (int i = 0; i < released.size(); i++) {
-                List<Golden> all = Golden.in("released/" + state, current.get(i));
-                assertFalse(all.isEmpty(), state + " has no " + current.get(i).name() + "; run write-fixtures");
-                compare(all, released.get(i), current.get(i));
-            }
+        URLClassLoader loader = state.loader();
+        List<MessageFormat> released = ReleasedState.within(loader, () -> MessageFormat.all(loader));
+        List<MessageFormat> current = MessageFormat.all(TODAY);
+        for (int i = 0; i < released.size(); i++) {
+            List<Golden> all = Golden.in("released/" + state, current.get(i));
+            assertFalse(all.isEmpty(), state + " has no " + current.get(i).name() + "; run write-fixtures");
+            compare(all, released.get(i), current.get(i));
         }
         assertEquals("", String.join("\n", broken));
     }

@@ -3,6 +3,7 @@ package dev.hypha.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -13,6 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,29 +36,50 @@ class JsonFieldsTest {
     private final List<String> broken = new ArrayList<>();
 
     @TempDir
-    private Path folder;
+    private static Path folder;
+
+    private static Program program;
+    private static ChildJvm node;
+    private static String[] place;
+    private static CommandLine now;
+    private static Path job;
 
     static List<ReleasedState> states() throws IOException {
         return ReleasedState.all();
     }
 
+    @BeforeAll
+    @Timeout(300)
+    static void startANodeThatHasRunAJob() throws Exception {
+        program = Program.build("today", "now", ClassPath.all());
+        node = program.node(1);
+        place = new String[] {"--peer", node.endpoint(), "--cluster", "shop"};
+        now = Commands.of(JsonFieldsTest.class.getClassLoader());
+        Files.writeString(folder.resolve("edges.txt"), "1 2\n2 3\n3 1\n");
+        job = Files.writeString(
+                folder.resolve("job.yaml"),
+                "name: ranks\nsource: {type: edges, path: %s}\nalgorithm: {name: wcc}\nsink: {type: files, path: %s}\n"
+                        .formatted(folder.resolve("edges.txt"), folder.resolve("components")));
+        Commands.run(now, place, "job", "submit", job.toString());
+    }
+
+    @AfterAll
+    static void stop() {
+        try (ChildJvm _ = node) {
+            // closes it if it was started
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("states")
-    void everyFieldIsThere(ReleasedState state) throws Exception {
-        Program program = Program.build("today", "now", ClassPath.all());
-        try (URLClassLoader loader = state.loader();
-                ChildJvm node = program.node(1);
-                ChildJvm _ = program.client("walk", node.endpoint(), folder.toString())) {
-            Program.awaitFile(folder.resolve("half-way"));
+    void everyFieldIsThere(ReleasedState state, @TempDir Path firstSigns, @TempDir Path signs) throws Exception {
+        // A cancelled task of an earlier test may still be ending.
+        Await.value(
+                () -> Commands.run(now, place, "task", "ls", "-o", "json"), tasks -> !tasks.contains("Orders.walk"));
+        URLClassLoader loader = state.loader();
+        try (Client _ = program.client("shop.Main", node, "walk", firstSigns.toString())) {
+            Program.awaitFile(firstSigns.resolve("half-way"));
             CommandLine then = Commands.of(loader);
-            CommandLine now = Commands.of(getClass().getClassLoader());
-            String[] place = {"--peer", node.endpoint(), "--cluster", "shop"};
-            Files.writeString(folder.resolve("edges.txt"), "1 2\n2 3\n3 1\n");
-            Path job = Files.writeString(
-                    folder.resolve("job.yaml"),
-                    "name: ranks\nsource: {type: edges, path: %s}\nalgorithm: {name: wcc}\nsink: {type: files, path: %s}\n"
-                            .formatted(folder.resolve("edges.txt"), folder.resolve("components")));
-            Commands.run(now, place, "job", "submit", job.toString());
             String task = walking(Commands.run(now, place, "task", "ls", "-o", "json"), "");
 
             for (List<String> command : List.of(
@@ -83,10 +107,9 @@ class JsonFieldsTest {
                         JsonFields.of(Commands.run(now, place, words), compared));
             }
 
-            Path signs = Files.createDirectory(folder.resolve("signs"));
             String cancelled = ReleasedState.within(
                     loader, () -> Commands.run(then, place, words(List.of("task", "cancel", task))));
-            try (ChildJvm _ = program.client("walk", node.endpoint(), signs.toString())) {
+            try (Client _ = program.client("shop.Main", node, "walk", signs.toString())) {
                 Program.awaitFile(signs.resolve("half-way"));
                 String other = walking(Commands.run(now, place, "task", "ls", "-o", "json"), task);
                 compare(
@@ -101,12 +124,12 @@ class JsonFieldsTest {
     /// A node writes its log as `log.format: json` says, also what functions log.
     @ParameterizedTest
     @MethodSource("states")
-    void everyFieldOfTheLogIsThere(ReleasedState state) throws IOException {
-        Program program = Program.build("program", "then", state.classPath());
+    void everyFieldOfTheLogIsThere(ReleasedState state) throws Exception {
+        Program released = Program.build("program", "then", state.classPath());
         compare(
                 "the log",
-                JsonFields.of(logged(program), NAMES),
-                JsonFields.of(logged(program.on(ClassPath.all())), NAMES));
+                JsonFields.of(logged(released), NAMES),
+                JsonFields.of(logged(released.on(ClassPath.all())), NAMES));
         assertEquals("", String.join("\n", broken));
     }
 
@@ -123,13 +146,14 @@ class JsonFieldsTest {
     }
 
     /// The line that a node logs for a function.
-    private String logged(Program program) throws IOException {
+    private static String logged(Program version) throws Exception {
         Path configuration = Files.writeString(
                 folder.resolve("node.yaml"),
                 "node: worker-1\ncluster: shop\nlisten: tcp://127.0.0.1:0\nlog.format: json\n");
-        try (ChildJvm node = program.run("dev.hypha.cli.Main", List.of("node", "--config", configuration.toString()));
-                ChildJvm _ = program.run("shop.Logging", List.of(node.endpoint(), "the tea is late"))) {
-            return node.await("the tea is late");
+        try (ChildJvm logging =
+                        version.run("dev.hypha.cli.Main", List.of("node", "--config", configuration.toString()));
+                Client _ = version.client("shop.Logging", logging, "the tea is late")) {
+            return logging.await("the tea is late");
         }
     }
 

@@ -22,7 +22,7 @@ enum Mechanism {
             "\"(socketTimeout|targetServerType|sslmode)\"|new Driver\\(\\)|DriverManager.*jdbc:postgresql"),
     CONNECTION_POOL("PostgresPool", "new Hikari(Config|DataSource)\\("),
     LOOPBACK_HOST("Loopback", "localhost\\||ofLiteral\\(\\w+\\)\\s*\\.isLoopbackAddress"),
-    SECRET_FILE("SecretFiles", "(?i)(password|token)[-_]?file|\"Bearer ", "Files\\.read(String|AllBytes|AllLines)?\\("),
+    SECRET_FILE("SecretFiles", "Files\\.read(String|AllBytes|AllLines)?\\(", "(?i)(password|token)[-_]?file|\"Bearer "),
     HTTP_CLIENT("HttpClients", "HttpClient\\.new"),
     SIGNATURE("Ed25519", "(getInstance\\(|= )\"Ed25519\"");
 

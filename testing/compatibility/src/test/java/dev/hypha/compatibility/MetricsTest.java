@@ -24,16 +24,15 @@ class MetricsTest {
     @ParameterizedTest
     @MethodSource("states")
     void everyMetricIsThereWithItsKindUnitAndAttributes(ReleasedState state) throws Exception {
-        try (URLClassLoader loader = state.loader()) {
-            Set<String> lost = facts(loader);
-            assertTrue(lost.size() > 100, "the comparison is blind: it saw few metrics");
-            assertEquals(
-                    state.has("durable"),
-                    lost.stream().anyMatch(fact -> fact.startsWith("hypha.durable.")),
-                    "the comparison sees the metrics of the release's own libraries");
-            lost.removeAll(facts(getClass().getClassLoader()));
-            assertEquals("", String.join("\n", lost));
-        }
+        URLClassLoader loader = state.loader();
+        Set<String> lost = facts(loader);
+        assertTrue(lost.size() > 100, "the comparison is blind: it saw few metrics");
+        assertEquals(
+                state.has("durable"),
+                lost.stream().anyMatch(fact -> fact.startsWith("hypha.durable.")),
+                "the comparison sees the metrics of the release's own libraries");
+        lost.removeAll(facts(getClass().getClassLoader()));
+        assertEquals("", String.join("\n", lost));
     }
 
     private static Set<String> facts(ClassLoader loader) throws ReflectiveOperationException {

@@ -46,8 +46,8 @@ class MixedBatchTest {
 
     @ParameterizedTest
     @MethodSource("states")
-    void eachCallOfAReleasedClientRunsOnceOnTodaysNodes(ReleasedState state) throws IOException {
-        try (ChildJvm client = batch(Program.build("released", "then", state.classPath()), 2)) {
+    void eachCallOfAReleasedClientRunsOnceOnTodaysNodes(ReleasedState state) throws Exception {
+        try (Client client = batch(Program.build("released", "then", state.classPath()), 2)) {
             assertEachRanOnce(client);
         }
     }
@@ -57,18 +57,18 @@ class MixedBatchTest {
     void eachCallOfTodaysClientRunsOnceOnNodesOfBothStates(ReleasedState state) throws Exception {
         Program released = Program.build("released-" + state, "then", state.classPath());
         try (ChildJvm node = released.withOneProcessor().nodeBeside(first, 1);
-                ChildJvm client = batch(today, 3)) {
+                Client client = batch(today, 3)) {
             assertEachRanOnce(client);
             assertEquals("idle nodes: 0", client.await("idle nodes: "));
             node.terminateAndWait(); // a killed node would stay in the view of the next test
         }
     }
 
-    private static ChildJvm batch(Program program, int nodes) throws IOException {
-        return program.run("shop.Batch", List.of(first.endpoint(), String.valueOf(nodes), String.valueOf(CALLS)));
+    private static Client batch(Program program, int nodes) throws Exception {
+        return program.client("shop.Batch", first, String.valueOf(nodes), String.valueOf(CALLS));
     }
 
-    private static void assertEachRanOnce(ChildJvm client) {
+    private static void assertEachRanOnce(Client client) {
         List<Integer> numbers = IntStream.range(0, CALLS).boxed().toList();
         assertEquals("begun before: []", client.await("begun before: "), "calls of an earlier batch ran late");
         assertEquals("results: " + numbers.stream().map(each -> each * each).toList(), client.await("results: "));

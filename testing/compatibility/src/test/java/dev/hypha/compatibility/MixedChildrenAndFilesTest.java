@@ -20,13 +20,15 @@ class MixedChildrenAndFilesTest {
 
     @Test
     void bothClientsGetTheirResults(@TempDir Path folder) throws Exception {
-        Program released =
-                Program.of("released", List.of(CHILDREN), ReleasedState.newest().classPath());
-        Program today = Program.of("today", List.of(CHILDREN, FILES), ClassPath.all());
+        Program released = Program.of(
+                "released",
+                List.of(Program.CLIENT, CHILDREN),
+                ReleasedState.newest().classPath());
+        Program today = Program.of("today", List.of(Program.CLIENT, CHILDREN, FILES), ClassPath.all());
         try (ChildJvm first = released.node(1);
                 ChildJvm _ = today.nodeBeside(first, 1)) {
             for (Program each : List.of(released, today)) {
-                try (ChildJvm client = each.run("shop.Scans", List.of(first.endpoint(), "released-1", "today-1"))) {
+                try (Client client = each.client("shop.Scans", first, "released-1", "today-1")) {
                     for (String node : List.of("released-1", "today-1")) {
                         assertHas(client.await(node + " ends the bad one as"), "HYP-PROC-001");
                         assertHas(client.await(node + " then reads"), "reads 7");
@@ -37,7 +39,7 @@ class MixedChildrenAndFilesTest {
 
             String invoice =
                     Files.writeString(folder.resolve("invoice"), "tea ").toString();
-            try (ChildJvm client = today.run("shop.Invoices", List.of(first.endpoint(), invoice, "released-1"))) {
+            try (Client client = today.client("shop.Invoices", first, invoice, "released-1")) {
                 assertHas(client.await("has read"), "tea ".repeat(10));
                 assertHas(client.await("the pinned call says"), "node released-1 has no function shop.Invoices.same");
             }

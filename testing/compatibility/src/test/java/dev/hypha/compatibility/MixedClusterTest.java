@@ -1,211 +1,193 @@
 package dev.hypha.compatibility;
 
-import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
-import dev.hypha.TaskId;
-import dev.hypha.cluster.Answers;
+import dev.hypha.Outcome;
 import dev.hypha.cluster.ClusterRuntime;
-import dev.hypha.cluster.HyphaRelease;
+import dev.hypha.cluster.NodeChange;
 import dev.hypha.cluster.Operator;
-import dev.hypha.console.Console;
-import dev.hypha.core.EndedQuery;
-import dev.hypha.security.Identity;
-import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/// Nodes of a released version and of the current one form one cluster, as during an upgrade node by node.
+/// Nodes of a released version and of the current one form one cluster, as during an upgrade node by node. The tests of
+/// one release share its nodes.
 @Timeout(300)
 @Tag("process")
+@ParameterizedClass
+@MethodSource("states")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MixedClusterTest {
-    private static final String TOKEN = "a-token-for-the-tests-of-the-console";
+    /// `released-1`, `today-1` and `released-2`, each of which has joined through the one before it.
+    private static final List<ChildJvm> NODES = new ArrayList<>();
 
-    @TempDir
-    private Path folder;
+    private final ReleasedState state;
+    private final Program released;
+    private final Program today;
+
+    /// The version of the program that uses what only today's Hypha has.
+    private final Program changed;
+
+    private ChildJvm first;
+    private ChildJvm second;
+    private ChildJvm third;
+
+    MixedClusterTest(ReleasedState state) throws IOException {
+        this.state = state;
+        released = Program.build("released", "then", state.classPath());
+        today = Program.build("today", "then", ClassPath.all());
+        changed = Program.build("today", "now", ClassPath.all());
+    }
 
     static List<ReleasedState> states() throws IOException {
         return ReleasedState.all();
     }
 
-    private Program released(ReleasedState state) throws IOException {
-        return Program.build("released", "then", state.classPath());
+    @BeforeEach
+    @Timeout(300)
+    void startNodesUnlessTheyRun() throws IOException {
+        if (NODES.size() < 3) {
+            stopNodes();
+            NODES.add(released.node(1));
+            NODES.add(today.nodeBeside(NODES.getLast(), 1));
+            NODES.add(released.nodeBeside(NODES.getLast(), 2));
+        }
+        first = NODES.get(0);
+        second = NODES.get(1);
+        third = NODES.get(2);
     }
 
-    /// Builds a version of the program with the current version of Hypha.
-    private Program today(String version) throws IOException {
-        return Program.build("today-" + version, version, ClassPath.all());
+    @AfterParameterizedClassInvocation(injectArguments = false)
+    static void stopNodes() {
+        NODES.forEach(ChildJvm::close);
+        NODES.clear();
     }
 
-    @ParameterizedTest
-    @MethodSource("states")
-    void nodesOfBothStatesCallEachOther(ReleasedState state) throws IOException {
-        Program released = released(state);
-        Program today = today("then");
-        try (ChildJvm first = released.node(1);
-                ChildJvm second = today.nodeBeside(first, 1);
-                ChildJvm third = released.nodeBeside(second, 2);
-                ChildJvm former = released.client("echo", second.endpoint(), "3");
-                ChildJvm current = today.client("echo", third.endpoint(), "3")) {
+    @Test
+    void nodesOfBothStatesCallEachOther() throws Exception {
+        try (Client former = released.client("shop.Main", second, "echo", "3");
+                Client current = today.client("shop.Main", third, "echo", "3")) {
             assertEquals("300 calls were right", former.await("calls were right"));
             assertEquals("300 calls were right", current.await("calls were right"));
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("states")
-    void theQuestionsOfAConsoleGetWhatEachStateKnowsAndItsRelease(ReleasedState state) throws Exception {
-        try (ChildJvm old = released(state).node(1);
-                ClusterRuntime console = ClusterRuntime.builder()
+    /// Some nodes send all data of a failure, and others only its fields.
+    @Test
+    void releasedNodesAreRetriedByWhatTheyTell() throws Exception {
+        try (Client current = changed.client("shop.Retrying", second, "released-1", "today-1");
+                Client former = released.client("shop.Failing", first, "today-1")) {
+            String tries = state.isFirst() ? "3 times" : "once";
+            assertEquals(
+                    "released-1: class once, superclass " + tries + ", given up " + tries,
+                    current.await("released-1: class"));
+            assertEquals("today-1: class once, superclass once, given up once", current.await("today-1: class"));
+            String ended = former.await("ended with");
+            String frame = state.isFirst() ? "[attempt 3]" : "";
+            assertTrue(ended.startsWith("ended with java.io.FileNotFoundException: orders.csv in " + frame), ended);
+        }
+    }
+
+    /// Calls with names also run on nodes that do not support names, and in clusters with such nodes.
+    @Test
+    void aReleasedNodeRunsCallsWithNames(@TempDir Path folder) throws Exception {
+        try (Client client = changed.client("shop.Named", first, folder.toString(), "released-1", "today-1")) {
+            Program.awaitFile(folder.resolve("half-way"));
+            assertListed(client);
+            Files.createFile(folder.resolve("go-on"));
+            for (String node : List.of("released-1", "today-1")) {
+                String ended = client.await("orders of " + node);
+                assertTrue(ended.contains("nodes=[" + node + "], sum=5050"), ended);
+            }
+        }
+    }
+
+    /// Commands of both versions ask nodes of both versions.
+    private void assertListed(Client client) throws Exception {
+        String[] place = {"--peer", first.endpoint(), "--cluster", "shop"};
+        String[] list = {"task", "ls", "--function", "Orders.walk", "-o", "json"};
+        CommandLine now = Commands.of(getClass().getClassLoader(), List.of("task"));
+        Map<Object, Object> names = Map.of();
+        while (names.size() < 2) {
+            client.assertRuns();
+            names = namesByNode(Commands.run(now, place, list));
+        }
+        String onReleased = state.isFirst() ? "null" : "orders of released-1";
+        assertEquals(Map.of("released-1", onReleased, "today-1", "orders of today-1"), names);
+        URLClassLoader loader = state.loader();
+        CommandLine then = Commands.of(loader, List.of(list));
+        String told = ReleasedState.within(loader, () -> Commands.run(then, place, list));
+        assertEquals(names.keySet(), namesByNode(told).keySet());
+        String found = Commands.run(now, place, "task", "ls", "--name", "ORDERS OF", "-o", "json");
+        assertEquals(state.isFirst() ? Map.of("today-1", "orders of today-1") : names, namesByNode(found));
+        assertEquals(state.isFirst(), found.contains("its version does not support names of calls"), found);
+        for (Map<?, ?> task : tasks(found)) {
+            String described =
+                    Commands.run(now, place, "task", "describe", task.get("id").toString());
+            assertTrue(described.contains("orders of " + task.get("node")), described);
+        }
+    }
+
+    private static Map<Object, Object> namesByNode(String json) throws IOException {
+        return tasks(json).stream()
+                .collect(Collectors.toMap(task -> task.get("node"), task -> String.valueOf(task.get("name"))));
+    }
+
+    private static List<Map<?, ?>> tasks(String json) throws IOException {
+        List<Map<?, ?>> tasks = new ArrayList<>();
+        ((List<?>) JSON.std.mapFrom(json).get("tasks")).forEach(each -> tasks.add((Map<?, ?>) each));
+        return tasks;
+    }
+
+    /// Members of released versions send no new calls to a cordoned node. This test spoils the nodes for others, and
+    /// comes last only so that no new ones are needed.
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aReleasedStateKeepsAwayFromACordonedNode() throws Exception {
+        try (Client watching = released.client("shop.Chosen", first, "today-1");
+                ClusterRuntime client = ClusterRuntime.builder()
                         .cluster("shop")
                         .client()
-                        .peers(old.endpoint())
-                        .connectTimeout(Duration.ofMinutes(2))
-                        .reconnectGrace(Duration.ofMinutes(5))
+                        .peers(second.endpoint())
                         .start()) {
-            Operator operator =
-                    console.operator().waiting(Duration.ofMinutes(2)).onBehalfOf(Identity.ofUser("ada"));
-
-            assertEquals(
-                    Set.of(new NodeId("released-1")),
-                    operator.activity().answered().keySet());
-            for (Answers<?> addition : List.of(
-                    operator.applications(),
-                    operator.waits(),
-                    operator.avoidances(),
-                    operator.limits(),
-                    operator.totals(),
-                    operator.fanOut(new TaskId(1, 1)))) {
-                assertTrue(addition.isComplete(), addition::toString);
+            watching.await("today-1 may run it");
+            // Both JVMs generate the code for these types first, which takes seconds on a busy machine.
+            Operator operator = client.operator().waiting(Duration.ofMinutes(2));
+            Outcome<NodeFacts> cordoned = operator.change(new NodeId("today-1"), NodeChange.cordon());
+            assertInstanceOf(Outcome.Success.class, cordoned, cordoned::toString);
+            watching.await("today-1 has the taint hypha.dev/cordoned:NoSchedule");
+            Outcome<NodeFacts> other = operator.change(new NodeId("released-1"), NodeChange.cordon());
+            if (state.isFirst()) {
+                assertTrue(other.toString().contains("HYP-CALL-008"), other::toString);
+            } else {
+                assertInstanceOf(Outcome.Success.class, other, other::toString);
             }
-            String ended = operator.ended(new EndedQuery("", "", List.of(), 1))
-                    .unanswered()
-                    .toString();
-            assertTrue(ended.contains(state.isFirst() ? "keeps neither ended tasks nor their logs" : "{}"), ended);
-            assertReleasesAreSeen(state, old, console);
-        }
-    }
-
-    /// A worker of today joins the released one. Like the client, it offers a grace that the other does not know.
-    private static void assertReleasesAreSeen(ReleasedState state, ChildJvm old, ClusterRuntime client)
-            throws Exception {
-        HyphaRelease then = new HyphaRelease(state.number(), Optional.of(state.name()));
-        HyphaRelease now = HyphaRelease.current();
-        try (ClusterRuntime today = ClusterRuntime.builder()
-                        .cluster("shop")
-                        .node("today-1")
-                        .reconnectGrace(Duration.ofMinutes(5))
-                        .listen("tcp://127.0.0.1:0")
-                        .peers(old.endpoint())
-                        .start();
-                Console console = Console.builder(client)
-                        .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .token("ada", TOKEN)
-                        .start();
-                HttpClient http = HttpClient.newHttpClient()) {
-            Await.value(
-                    () -> client.operator().releases().answered(),
-                    Map.of(new NodeId("released-1"), then, today.self().id(), now)::equals);
-            Await.value(
-                    () -> get(http, console, "overview"),
-                    text -> text.contains("They run release " + then.text() + " and release " + now.text() + "."));
-            assertHas(
-                    get(http, console, "nodes"),
-                    "\"release\":{\"number\":" + then.number() + ",\"commit\":\"" + state.name(),
-                    "\"release\":{\"number\":" + now.number());
-
-            CommandLine commands = Commands.of(MixedClusterTest.class.getClassLoader(), List.of("node", "ls"));
-            String[] place = {"--peer", old.endpoint(), "--cluster", "shop"};
-            Await.value(
-                    () -> Commands.run(commands, place, "node", "ls"),
-                    table -> hasRow(table, "released-1", then) && hasRow(table, "today-1", now));
-            Await.value(
-                    () -> Commands.run(commands, place, "node", "ls", "--output", "json")
-                            .replaceAll("\\s", ""),
-                    json -> json.contains("\"release\":" + then.number() + ",\"commit\":\"" + state.name())
-                            && json.contains("\"release\":" + now.number()));
-        }
-    }
-
-    private static boolean hasRow(String table, String node, HyphaRelease release) {
-        return table.lines().anyMatch(row -> row.startsWith(node) && row.endsWith(" " + release.text()));
-    }
-
-    private static String get(HttpClient http, Console console, String route) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(console.address().resolve("/api/v1/" + route))
-                .header("Authorization", "Bearer " + TOKEN)
-                .build();
-        return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-    }
-
-    @Test
-    void todaysCodeHasTheNumberAfterTheLastRelease() throws IOException {
-        assertEquals(
-                ReleasedState.newest().number() + 1,
-                HyphaRelease.current().number(),
-                "raise it in Version and in the root POM");
-    }
-
-    /// The program was upgraded together with Hypha, and its record has additional components.
-    @ParameterizedTest
-    @MethodSource("states")
-    @Tag("long")
-    void nodesOfBothStatesReadBothVersionsOfARecord(ReleasedState state) throws IOException {
-        Program released = released(state);
-        Program today = today("now");
-        try (ChildJvm first = released.node(1);
-                ChildJvm second = today.nodeBeside(first, 1);
-                ChildJvm former = released.client("count", first.endpoint(), "2");
-                ChildJvm current = today.client("count", second.endpoint(), "2")) {
-            assertEquals("40 calls were right", former.await("calls were right"));
-            assertEquals("40 calls were right", current.await("calls were right"));
-        }
-    }
-
-    @ParameterizedTest
-    @MethodSource("states")
-    @Tag("long")
-    void aRunningTaskIsHandedOverToTheOtherState(ReleasedState state) throws Exception {
-        Program released = released(state);
-        Program today = today("now");
-        assertEquals(
-                "walked Steps[nodes=[released-1, today-now-1], sum=5050, next=101]", walk(released, today, released));
-        assertEquals("walked Steps[nodes=[today-now-1, released-1], sum=5050, next=101]", walk(today, released, today));
-    }
-
-    /// Starts a task on a node, drains that node when the task is half done, and lets the task continue.
-    private String walk(Program from, Program to, Program caller) throws Exception {
-        Path signs = Files.createDirectories(folder.resolve("signs-" + from.name()));
-        try (ChildJvm leaving = from.node(1);
-                ChildJvm client = caller.client("walk", leaving.endpoint(), signs.toString())) {
-            Program.awaitFile(signs.resolve("half-way"));
-            try (ChildJvm _ = to.nodeBeside(leaving, 1)) {
-                client.await("sees [");
-                leaving.terminateAndWait();
-                Files.createFile(signs.resolve("go-on"));
-                return client.await("walked");
-            }
+        } finally {
+            stopNodes();
         }
     }
 }

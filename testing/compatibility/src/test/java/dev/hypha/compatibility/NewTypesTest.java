@@ -73,8 +73,8 @@ class NewTypesTest {
     @SuppressWarnings("unchecked") // the same class, in another loader
     void aReleaseRefusesLaterTypesAndReadsItsOwn(ReleasedState state) throws Exception {
         URL[] tests = {getClass().getProtectionDomain().getCodeSource().getLocation()};
-        try (URLClassLoader released = state.loader();
-                URLClassLoader loader = new URLClassLoader(tests, released)) {
+        URLClassLoader released = state.loader();
+        try (URLClassLoader loader = new URLClassLoader(tests, released)) {
             BiFunction<ByteBuffer, Boolean, Object> then = loader.loadClass(Reading.class.getName())
                     .asSubclass(BiFunction.class)
                     .getConstructor()

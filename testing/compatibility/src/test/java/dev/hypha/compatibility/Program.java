@@ -15,20 +15,27 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.annotation.processing.Processor;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/// A user's program, which is built with the artifacts of one version of Hypha, and runs in separate JVMs.
+/// A user's program, which is built with the artifacts of one version of Hypha, and whose nodes run in separate JVMs.
 ///
 /// @param name the first part of the names of its nodes
 /// @param classPath first the program, then Hypha and the libraries
 /// @param options those of its JVMs
 record Program(String name, List<Path> classPath, List<String> options) {
     private static final Path SOURCES = Path.of("src", "test", "programs");
+
+    /// The sources that a program needs to have a [Client].
+    static final Path CLIENT = SOURCES.resolve("client");
+
+    private static final Map<List<Path>, ClassLoader> LOADERS = new ConcurrentHashMap<>();
     private static final Map<List<Object>, Path> COMPILED = new HashMap<>();
     private static final Map<List<Path>, ClassLoader> PROCESSORS = new HashMap<>();
     private static final JavaCompiler JAVAC = ToolProvider.getSystemJavaCompiler();
@@ -40,7 +47,7 @@ record Program(String name, List<Path> classPath, List<String> options) {
     /// Compiles the sources of one version of the program, `then` or `now`, and the sources that both
     /// versions share.
     static Program build(String name, String version, List<Path> hypha) throws IOException {
-        return of(name, List.of(SOURCES.resolve("both"), SOURCES.resolve(version)), hypha);
+        return of(name, List.of(CLIENT, SOURCES.resolve("both"), SOURCES.resolve(version)), hypha);
     }
 
     /// Compiles the program that has the stream of [Visits].
@@ -136,9 +143,18 @@ record Program(String name, List<Path> classPath, List<String> options) {
         Await.until(sign.toString(), () -> Files.exists(sign));
     }
 
-    /// Starts a client.
-    ChildJvm client(String... arguments) throws IOException {
-        return run("shop.Main", List.of(arguments));
+    /// Starts a class as a client of a node.
+    Client client(String type, ChildJvm node, String... arguments) throws Exception {
+        ClassLoader hypha = release().<ClassLoader>map(ReleasedState::loader).orElse(Program.class.getClassLoader());
+        ClassLoader loader = LOADERS.computeIfAbsent(
+                classPath, _ -> new URLClassLoader(name, ClassPath.urls(List.of(classPath.getFirst())), hypha));
+        return new Client(loader, type, node.endpoint(), List.of(arguments));
+    }
+
+    private Optional<ReleasedState> release() throws IOException {
+        return ReleasedState.all().stream()
+                .filter(state -> classPath.containsAll(state.jars()))
+                .findFirst();
     }
 
     /// Starts any class with a `main` method.
@@ -150,6 +166,7 @@ record Program(String name, List<Path> classPath, List<String> options) {
     ChildJvm run(Map<String, String> variables, String main, List<String> arguments) throws IOException {
         return JvmCommand.of(main, arguments)
                 .classPath(classPath)
+                .archiving(release().isPresent() ? ClassPath.librariesOfAllVersions() : classPath)
                 .options(options.toArray(String[]::new))
                 .variables(variables)
                 .start();

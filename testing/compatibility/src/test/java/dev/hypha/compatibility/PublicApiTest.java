@@ -8,6 +8,7 @@ import dev.hypha.annotations.DistributedFunction;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.filter.ClassFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
@@ -28,6 +29,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -35,12 +37,20 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// All public types and members of a released version still exist, with the same types of parameters and results.
 class PublicApiTest {
+    private static byte[] todaysClasses;
+
+    @BeforeAll
+    static void collectTodaysClasses() throws IOException {
+        todaysClasses = ClassPath.todayAsJar();
+    }
+
     static List<ReleasedState> states() throws IOException {
         return ReleasedState.all();
     }
@@ -48,12 +58,9 @@ class PublicApiTest {
     @ParameterizedTest
     @MethodSource("states")
     void everyPublicTypeAndMemberIsThere(ReleasedState state) throws IOException {
-        Set<String> visible;
-        try (URLClassLoader loader = state.loader()) {
-            visible = Set.copyOf(publicTypes(state, loader));
-        }
+        Set<String> visible = Set.copyOf(publicTypes(state));
         assertTrue(visible.size() > 300, () -> "the comparison is blind: it saw few types");
-        assertEquals("", String.join("\n", broken(state, visible, ClassPath.todayAsJar())));
+        assertEquals("", String.join("\n", broken(state, visible, todaysClasses)));
     }
 
     /// The comparison itself works: it finds a method that is missing.
@@ -107,6 +114,8 @@ class PublicApiTest {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+        Set<String> relevant = withSupertypes(visible, state.loader(), PublicApiTest.class.getClassLoader());
+        options.getFilters().getExcludes().add((ClassFilter) type -> !relevant.contains(type.getName()));
         List<JApiCmpArchive> released = state.ownJars().stream()
                 .map(jar -> new JApiCmpArchive(jar.toFile(), state.name()))
                 .toList();
@@ -128,26 +137,46 @@ class PublicApiTest {
         return broken;
     }
 
+    /// Some types, and all from which they inherit in any of some versions.
+    private static Set<String> withSupertypes(Set<String> names, ClassLoader... versions) {
+        Set<String> all = new HashSet<>(names);
+        for (ClassLoader version : versions) {
+            for (String name : names) {
+                try {
+                    addSupertypes(Class.forName(name, false, version), all);
+                } catch (ClassNotFoundException _) {
+                    // the comparison reports it
+                }
+            }
+        }
+        return all;
+    }
+
+    private static void addSupertypes(Class<?> type, Set<String> names) {
+        names.add(type.getName());
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                .forEach(each -> addSupertypes(each, names));
+    }
+
     /// A `switch` over such types, or a record pattern, stays complete in a program only if they do not change.
     @ParameterizedTest
     @MethodSource("states")
     void whatProgramsSwitchOverIsTheSame(ReleasedState state) throws Exception {
         List<String> broken = new ArrayList<>();
         int seen = 0;
-        try (URLClassLoader loader = state.loader()) {
-            for (String name : publicTypes(state, loader)) {
-                Class<?> then = Class.forName(name, false, loader);
-                Class<?> now;
-                try {
-                    now = Class.forName(name, false, getClass().getClassLoader());
-                } catch (ClassNotFoundException e) {
-                    continue; // the test above reports it
-                }
-                if (then.isSealed() || then.isEnum() || then.isRecord()) {
-                    seen++;
-                    if (!shape(then).equals(shape(now))) {
-                        broken.add(name + " was " + shape(then) + " and is " + shape(now));
-                    }
+        URLClassLoader loader = state.loader();
+        for (String name : publicTypes(state)) {
+            Class<?> then = Class.forName(name, false, loader);
+            Class<?> now;
+            try {
+                now = Class.forName(name, false, getClass().getClassLoader());
+            } catch (ClassNotFoundException e) {
+                continue; // the test above reports it
+            }
+            if (then.isSealed() || then.isEnum() || then.isRecord()) {
+                seen++;
+                if (!shape(then).equals(shape(now))) {
+                    broken.add(name + " was " + shape(then) + " and is " + shape(now));
                 }
             }
         }
@@ -175,7 +204,7 @@ class PublicApiTest {
                 : "open";
     }
 
-    private static List<String> publicTypes(ReleasedState state, ClassLoader loader) throws IOException {
+    private static List<String> publicTypes(ReleasedState state) throws IOException {
         List<String> names = new ArrayList<>();
         for (Path each : state.ownJars()) {
             try (JarFile jar = new JarFile(each.toFile())) {
@@ -186,7 +215,7 @@ class PublicApiTest {
                         .filter(name -> !name.matches(".*\\$\\d.*")) // anonymous and local classes
                         .map(name -> name.substring(0, name.length() - ".class".length())
                                 .replace('/', '.'))
-                        .filter(name -> isPublic(name) && isReachable(name, loader))
+                        .filter(name -> isPublic(name) && isReachable(name, state.loader()))
                         .forEach(names::add);
             }
         }

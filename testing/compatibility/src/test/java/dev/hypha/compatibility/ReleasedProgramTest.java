@@ -27,13 +27,13 @@ class ReleasedProgramTest {
 
     @ParameterizedTest
     @MethodSource("states")
-    void theSameClassFilesRunWithTheCurrentJars(ReleasedState state) throws IOException {
+    void theSameClassFilesRunWithTheCurrentJars(ReleasedState state) throws Exception {
         Program program = Program.build("program", "then", state.classPath()).on(ClassPath.all());
         Files.createFile(folder.resolve("go-on"));
         try (ChildJvm first = program.node(1);
                 ChildJvm second = program.nodeBeside(first, 2);
-                ChildJvm echo = program.client("echo", first.endpoint(), "2");
-                ChildJvm walk = program.client("walk", second.endpoint(), folder.toString())) {
+                Client echo = program.client("shop.Main", first, "echo", "2");
+                Client walk = program.client("shop.Main", second, "walk", folder.toString())) {
             assertEquals("160 calls were right", echo.await("calls were right"));
             walk.await("sum=5050, next=101]");
         }

@@ -11,7 +11,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// @param jars its artifacts
 record ReleasedState(String name, List<Path> jars) {
     private static final Path FOLDER = Path.of("released");
+
+    private static final Map<ReleasedState, URLClassLoader> LOADERS = new ConcurrentHashMap<>();
 
     /// The releases whose manifests have no number, in their order.
     private static final List<String> UNNUMBERED = List.of("02c6289", "cf31f80", "bdb0278", "c18b575");
@@ -103,9 +107,10 @@ record ReleasedState(String name, List<Path> jars) {
         return all;
     }
 
-    /// Loads its classes into this JVM, in addition to the current ones. The libraries are shared.
+    /// Loads its classes into this JVM, in addition to the current ones. The libraries are shared. All tests get the
+    /// same loader, and must not close it.
     URLClassLoader loader() {
-        return new URLClassLoader(name, ClassPath.urls(jars), new LibrariesOnly());
+        return LOADERS.computeIfAbsent(this, _ -> new URLClassLoader(name, ClassPath.urls(jars), new LibrariesOnly()));
     }
 
     /// Runs an action with the classes and services of a released version.
@@ -127,7 +132,7 @@ record ReleasedState(String name, List<Path> jars) {
         return name;
     }
 
-    /// The libraries of this JVM, without the current version of Hypha.
+    /// The libraries of this JVM, without the current version of Hypha and its relocated Netty.
     private static final class LibrariesOnly extends ClassLoader {
         LibrariesOnly() {
             super(ReleasedState.class.getClassLoader());
@@ -135,7 +140,7 @@ record ReleasedState(String name, List<Path> jars) {
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (name.startsWith("dev.hypha.")) {
+            if (name.startsWith("dev.hypha.") || name.startsWith("hypha.shaded.")) {
                 throw new ClassNotFoundException(name);
             }
             return super.loadClass(name, resolve);
@@ -152,7 +157,9 @@ record ReleasedState(String name, List<Path> jars) {
         }
 
         private static boolean isOurs(String resource) {
-            return resource.startsWith("dev/hypha/") || resource.startsWith("META-INF/services/dev.hypha.");
+            return resource.startsWith("dev/hypha/")
+                    || resource.startsWith("META-INF/services/dev.hypha.")
+                    || resource.matches(".*hypha[./_]shaded.*");
         }
     }
 }

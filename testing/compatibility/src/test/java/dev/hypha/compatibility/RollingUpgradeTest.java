@@ -51,8 +51,8 @@ class RollingUpgradeTest {
             for (int i = 2; i <= NODES; i++) {
                 nodes.add(released.node(i, "--peer", nodes.getLast().endpoint()));
             }
-            try (ChildJvm former = released.client("load", nodes.getLast().endpoint(), folder.toString());
-                    ChildJvm current = today.client("load", nodes.getLast().endpoint(), folder.toString())) {
+            try (Client former = released.client("shop.Main", nodes.getLast(), "load", folder.toString());
+                    Client current = today.client("shop.Main", nodes.getLast(), "load", folder.toString())) {
                 former.await("under load");
                 current.await("under load");
                 for (int i = 1; i <= NODES; i++) {

@@ -168,35 +168,34 @@ class ServicesJsonTest {
     @MethodSource("states")
     void everyFieldOfTheCommandsIsThere(ReleasedState state) throws Exception {
         List<String> lost = new ArrayList<>();
-        try (URLClassLoader loader = state.loader()) {
-            CommandLine then = Commands.of(loader);
-            CommandLine now = Commands.of(getClass().getClassLoader());
-            List<String> commands = new ArrayList<>(List.of(
-                    "coordination status",
-                    "coordination check",
-                    "lock ls",
-                    "register put shop/pears 3",
-                    "register get shop/apples",
-                    "register ls shop",
-                    "plan ls",
-                    "plan status " + plan,
-                    "plan events " + plan,
-                    "plan submit --dry-run FOLDER/plan.yaml",
-                    "job ls",
-                    "job status visits",
-                    "job explain visits",
-                    "job explain parts",
-                    "job workers",
-                    "job submit --dry-run FOLDER/visits.yaml",
-                    "node uncordon worker-1"));
-            LATER_COMMANDS.forEach((artifact, later) -> commands.addAll(state.has(artifact) ? later : List.of()));
-            for (String command : commands) {
-                String[] words = command.split(" ", -1);
-                words[words.length - 1] = words[words.length - 1].replace("FOLDER", folder.toString());
-                String before = ReleasedState.within(loader, () -> Commands.run(then, place(), words));
-                lost.addAll(JsonFields.of(before, NAMES)
-                        .lostIn(JsonFields.of(Commands.run(now, place(), words), NAMES), command));
-            }
+        URLClassLoader loader = state.loader();
+        CommandLine then = Commands.of(loader);
+        CommandLine now = Commands.of(getClass().getClassLoader());
+        List<String> commands = new ArrayList<>(List.of(
+                "coordination status",
+                "coordination check",
+                "lock ls",
+                "register put shop/pears 3",
+                "register get shop/apples",
+                "register ls shop",
+                "plan ls",
+                "plan status " + plan,
+                "plan events " + plan,
+                "plan submit --dry-run FOLDER/plan.yaml",
+                "job ls",
+                "job status visits",
+                "job explain visits",
+                "job explain parts",
+                "job workers",
+                "job submit --dry-run FOLDER/visits.yaml",
+                "node uncordon worker-1"));
+        LATER_COMMANDS.forEach((artifact, later) -> commands.addAll(state.has(artifact) ? later : List.of()));
+        for (String command : commands) {
+            String[] words = command.split(" ", -1);
+            words[words.length - 1] = words[words.length - 1].replace("FOLDER", folder.toString());
+            String before = ReleasedState.within(loader, () -> Commands.run(then, place(), words));
+            lost.addAll(JsonFields.of(before, NAMES)
+                    .lostIn(JsonFields.of(Commands.run(now, place(), words), NAMES), command));
         }
         assertEquals("", String.join("\n", lost));
     }
@@ -204,8 +203,8 @@ class ServicesJsonTest {
     @ParameterizedTest
     @MethodSource("states")
     void everyRouteOfTheConsoleIsThereAndAnswersAsPromised(ReleasedState state) throws Exception {
-        try (URLClassLoader loader = state.loader();
-                HttpClient http = HttpClient.newHttpClient()) {
+        URLClassLoader loader = state.loader();
+        try (HttpClient http = HttpClient.newHttpClient()) {
             RestApi released = ReleasedState.within(
                     loader, () -> withConsole(loader, api -> new RestApi(get(http, api + "/openapi.json"))));
             assertTrue(released.offers().size() > 1000, "the comparison is blind: it saw few fields");

@@ -35,13 +35,12 @@ class SpringStarterTest {
     @ParameterizedTest
     @MethodSource("states")
     void everyPropertyAndBeanIsThere(ReleasedState state) throws IOException {
-        try (URLClassLoader loader = state.loader()) {
-            Set<String> lost = facts(loader::findResource);
-            assertTrue(lost.size() > 70, "the comparison is blind: it saw few properties");
-            assertTrue(lost.contains("the bean hyphaRuntime"), "the comparison is blind: it saw no beans");
-            lost.removeAll(facts(getClass().getClassLoader()::getResource));
-            assertEquals("", String.join("\n", lost));
-        }
+        URLClassLoader loader = state.loader();
+        Set<String> lost = facts(loader::findResource);
+        assertTrue(lost.size() > 70, "the comparison is blind: it saw few properties");
+        assertTrue(lost.contains("the bean hyphaRuntime"), "the comparison is blind: it saw no beans");
+        lost.removeAll(facts(getClass().getClassLoader()::getResource));
+        assertEquals("", String.join("\n", lost));
     }
 
     private static Set<String> facts(Function<String, URL> files) throws IOException {

@@ -23,8 +23,7 @@ class UnitsTest {
     void releasedNodesGetNoCallsOfUnitsThatTheyLack(ReleasedState state) throws Exception {
         try (ChildJvm node =
                         Program.build("released", "then", state.classPath()).node(1);
-                ChildJvm client =
-                        Program.build("today", "now", ClassPath.all()).run("shop.InUnit", List.of(node.endpoint()))) {
+                Client client = Program.build("today", "now", ClassPath.all()).client("shop.InUnit", node)) {
             String reason = state.has("units") ? "has no unit shop" : "runs a release of Hypha without units";
             for (String line : List.of(client.await("failed: HYP-UNIT-001"), client.await("explained:"))) {
                 assertTrue(line.contains(reason), line);

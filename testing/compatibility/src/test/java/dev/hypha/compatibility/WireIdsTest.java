@@ -34,21 +34,19 @@ class WireIdsTest {
     void everyFunctionAndTypeOfAReleasedStateHasItsId(ReleasedState state) throws Exception {
         Set<String> lost = new TreeSet<>();
         int seen = 0;
-        try (URLClassLoader loader = state.loader()) {
-            Class<?> catalogue = loader.loadClass(Catalogue.class.getName());
-            Class<?> function = loader.loadClass(FunctionDescriptor.class.getName());
-            for (Object each : ServiceLoader.load(catalogue, loader)) {
-                Set<String> released = new TreeSet<>();
-                for (Object one : (List<?>) catalogue.getMethod("functions").invoke(each)) {
-                    released.add(text((long) function.getMethod("id").invoke(one), (String)
-                            function.getMethod("name").invoke(one)));
-                }
-                released.addAll(
-                        parts((Map<?, ?>) catalogue.getMethod("wireTypes").invoke(each)));
-                seen += released.size();
-                released.removeAll(today(each.getClass().getName()));
-                released.forEach(one -> lost.add(each.getClass().getName() + " has no " + one));
+        URLClassLoader loader = state.loader();
+        Class<?> catalogue = loader.loadClass(Catalogue.class.getName());
+        Class<?> function = loader.loadClass(FunctionDescriptor.class.getName());
+        for (Object each : ServiceLoader.load(catalogue, loader)) {
+            Set<String> released = new TreeSet<>();
+            for (Object one : (List<?>) catalogue.getMethod("functions").invoke(each)) {
+                released.add(text((long) function.getMethod("id").invoke(one), (String)
+                        function.getMethod("name").invoke(one)));
             }
+            released.addAll(parts((Map<?, ?>) catalogue.getMethod("wireTypes").invoke(each)));
+            seen += released.size();
+            released.removeAll(today(each.getClass().getName()));
+            released.forEach(one -> lost.add(each.getClass().getName() + " has no " + one));
         }
 
         assertTrue(seen > 50, "the comparison is blind: it saw few functions and types");

@@ -94,13 +94,12 @@ class WrittenFilesTest {
     @ParameterizedTest
     @MethodSource("states")
     void aJobFileHasItsMeaning(ReleasedState state) throws Exception {
-        try (URLClassLoader loader = state.loader()) {
-            for (String job : JOBS) {
-                Path file = Files.writeString(folder.resolve("job.yaml"), job);
-                Map<String, Object> then = ReleasedState.within(loader, () -> plan(loader, file));
-                Map<String, Object> now = plan(getClass().getClassLoader(), file);
-                assertContains(Map.of("job", then.get("job"), "workers", then.get("workers")), now, "plan");
-            }
+        URLClassLoader loader = state.loader();
+        for (String job : JOBS) {
+            Path file = Files.writeString(folder.resolve("job.yaml"), job);
+            Map<String, Object> then = ReleasedState.within(loader, () -> plan(loader, file));
+            Map<String, Object> now = plan(getClass().getClassLoader(), file);
+            assertContains(Map.of("job", then.get("job"), "workers", then.get("workers")), now, "plan");
         }
     }
 
@@ -129,16 +128,14 @@ class WrittenFilesTest {
     @MethodSource("states")
     void aPolicyHasItsMeaning(ReleasedState state) throws Exception {
         Path file = Files.writeString(folder.resolve("policy.yaml"), POLICY);
-        try (URLClassLoader loader = state.loader()) {
-            for (Map.Entry<String, Integer> each : ACCESSES.entrySet()) {
-                String[] words = ("policy test --policy " + file + " " + each.getKey()).split(" ", -1);
-                assertEquals(
-                        each.getValue(),
-                        ReleasedState.within(loader, () -> exitOf(loader, words)),
-                        () -> "then: " + each.getKey());
-                assertEquals(
-                        each.getValue(), exitOf(getClass().getClassLoader(), words), () -> "now: " + each.getKey());
-            }
+        URLClassLoader loader = state.loader();
+        for (Map.Entry<String, Integer> each : ACCESSES.entrySet()) {
+            String[] words = ("policy test --policy " + file + " " + each.getKey()).split(" ", -1);
+            assertEquals(
+                    each.getValue(),
+                    ReleasedState.within(loader, () -> exitOf(loader, words)),
+                    () -> "then: " + each.getKey());
+            assertEquals(each.getValue(), exitOf(getClass().getClassLoader(), words), () -> "now: " + each.getKey());
         }
     }
 
