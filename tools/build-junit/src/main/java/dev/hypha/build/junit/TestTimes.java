@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -17,6 +18,9 @@ import org.junit.platform.launcher.TestIdentifier;
 public final class TestTimes implements TestExecutionListener {
     private static final Path PROC = Path.of("/proc");
     private static final double TICKS_PER_SECOND = 100;
+
+    /// What JUnit calls a plain test class, and a parameterized one.
+    private static final Set<String> CLASSES = Set.of("class", "class-template");
 
     /// The places of `utime` and `cutime` in Linux's `stat` file, after the name of the command.
     private static final int OWN = 11;
@@ -39,7 +43,7 @@ public final class TestTimes implements TestExecutionListener {
     @Override
     public synchronized void executionStarted(TestIdentifier test) {
         if (!file.isEmpty()
-                && test.getUniqueIdObject().getLastSegment().getType().equals("class")) {
+                && CLASSES.contains(test.getUniqueIdObject().getLastSegment().getType())) {
             if (!running.isEmpty()) {
                 count();
             }
