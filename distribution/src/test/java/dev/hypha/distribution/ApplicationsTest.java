@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("process")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(600)
+@ExtendWith(CachedArchive.class)
 class ApplicationsTest {
     private static final Path REPOSITORY = Path.of("target/applications").toAbsolutePath();
     private static final String CONFIRMED = "[tea] for [spiffe://hypha/client/operator]";
@@ -46,8 +48,8 @@ class ApplicationsTest {
         MavenBundle.publish(REPOSITORY);
         run(
                 keys,
-                "PATH='" + Programs.HOME
-                        + "/bin':$PATH; hypha ca init; hypha ca issue worker; hypha ca issue operator --client;"
+                "PATH='" + CachedArchive.LAUNCHER.getParent()
+                        + "':$PATH; hypha ca init; hypha ca issue worker; hypha ca issue operator --client;"
                         + " hypha policy starter --cluster hypha >policy.yaml");
     }
 

@@ -106,7 +106,7 @@ class FirstStepsTest {
     private Process start(Object... words) throws Exception {
         ProcessBuilder builder = Programs.builder(
                 Stream.concat(Stream.of(HYPHA), Stream.of(words)).toList());
-        builder.environment().put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        builder.environment().put("JDK_JAVA_OPTIONS", String.join(" ", Programs.LEAN));
         builder.environment().put("TMPDIR", folder.toString());
         processes.add(builder.directory(folder.toFile())
                 .redirectOutput(folder.resolve(processes.size() + ".log").toFile())

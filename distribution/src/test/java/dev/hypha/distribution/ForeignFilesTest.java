@@ -22,12 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each folder that a user can name keeps the files of others. `LauncherTest` checks the cache.
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(400)
 @Tag("process")
+@ExtendWith(CachedArchive.class)
 class ForeignFilesTest {
     private static final List<String> FOLDERS = List.of(
             "units",

@@ -53,7 +53,7 @@ final class MavenBundle {
                 "MAVEN_ARGS",
                 "-Dmaven.repo.local=" + repository + " -Dmaven.repo.local.tail="
                         + System.getProperty("tutorial.repository"));
-        variables.put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        variables.put("JDK_JAVA_OPTIONS", String.join(" ", Programs.LEAN));
         return command;
     }
 }

@@ -20,6 +20,9 @@ import java.util.spi.ToolProvider;
 final class Programs {
     static final Path HOME = Path.of("target/hypha").toAbsolutePath();
 
+    /// The options of `JvmCommand` for the compiler and the collector.
+    static final List<String> LEAN = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=128m");
+
     private Programs() {}
 
     record Result(int exit, String output) {}

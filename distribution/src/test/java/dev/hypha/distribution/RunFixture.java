@@ -20,11 +20,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Uses the archive's `hypha run` in an empty folder, and ends all processes after each test.
 @Tag("process")
 @EnabledOnOs(OS.LINUX)
+@ExtendWith(CachedArchive.class)
 abstract class RunFixture {
     static final Path PRIMES = Programs.HOME.resolve("samples/scripts/Primes.java");
     static final Path PROBE = program("Probe.java");
@@ -32,10 +34,6 @@ abstract class RunFixture {
 
     /// Shared, so that each program is compiled once.
     static final Path CACHE = Path.of("target/run-cache").toAbsolutePath();
-
-    /// The JVMs of short forms start with less work.
-    private static final List<String> JVM_OPTIONS =
-            Trial.FULL ? List.of() : List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
@@ -66,19 +64,23 @@ abstract class RunFixture {
     }
 
     SshServer host(String name, String login) throws Exception {
-        SshServer server = new SshServer(name, folder.resolve("ssh_config"), login);
-        started.push(server);
+        return closeAtEnd(new SshServer(name, folder.resolve("ssh_config"), login));
+    }
+
+    /// A host for a test that is not about a first start. It keeps the jars and classes that earlier ones have got.
+    SshServer usedHost(String name, String login) throws Exception {
+        SshServer server = host(name, login);
+        server.shareCache();
         return server;
     }
 
     ChildJvm hypha(Object... words) throws IOException {
         // A shell starts background jobs with Ctrl-C ignored, and their children inherit that.
-        Object[] command = join(words, "env", "--default-signal=INT", Programs.HOME.resolve("bin/hypha"));
+        Object[] command = join(words, "env", "--default-signal=INT", CachedArchive.LAUNCHER);
         ProcessBuilder builder = Programs.builder(List.of(join(command, prefix.toArray())));
         builder.environment().putAll(variables);
         builder.environment().put("XDG_CACHE_HOME", CACHE.toString());
-        // With -Xshare, the launcher makes no cache of classes in the background.
-        builder.environment().put("JDK_JAVA_OPTIONS", "-Xshare:auto -Xmx512m " + String.join(" ", JVM_OPTIONS));
+        builder.environment().put("JDK_JAVA_OPTIONS", "-Xmx512m " + CachedArchive.OPTIONS);
         ChildJvm process = ChildJvm.start(builder.directory(folder.toFile()));
         started.push(process);
         return process;
@@ -86,8 +88,14 @@ abstract class RunFixture {
 
     /// Runs a program with workers of its own.
     ChildJvm run(Object... words) throws IOException {
-        return hypha(join(
-                join(words, JVM_OPTIONS.stream().map(option -> "-J" + option).toArray()), "run"));
+        return hypha(join(join(words, workerOptions()), "run"));
+    }
+
+    /// The JVMs of short forms start with less work.
+    static Object[] workerOptions() {
+        return Trial.FULL
+                ? new Object[0]
+                : Programs.LEAN.stream().map(option -> "-J" + option).toArray();
     }
 
     ChildJvm runOn(String hosts, Object... words) throws IOException {

@@ -50,8 +50,8 @@ class RunOverSshTest extends RunFixture {
     @Test
     void behindNatCallsTravelThroughSshAndItsResetsAndWorkersMeetAtTheirOwnAddresses() throws Exception {
         // Each worker listens at another address than the one that is dialled.
-        SshServer one = host("one", "export SSH_CONNECTION='127.0.0.1 1 127.0.0.2 22'");
-        SshServer two = host("two", "export SSH_CONNECTION='127.0.0.1 1 127.0.0.3 22'");
+        SshServer one = usedHost("one", "export SSH_CONNECTION='127.0.0.1 1 127.0.0.2 22'");
+        SshServer two = usedHost("two", "export SSH_CONNECTION='127.0.0.1 1 127.0.0.3 22'");
         Path counted = Files.createFile(folder.resolve("counted"));
         ChildJvm probe = runOn("one,two", PROBE);
         assertEquals(2, ask(probe, "relay two").split("worker=two", -1).length - 1, probe::output);
@@ -152,7 +152,7 @@ class RunOverSshTest extends RunFixture {
 
     @Test
     void withoutAGraceAWorkerEndsOnALinkThatHangsAndCallsWaitUntilItIsBack() throws Exception {
-        SshServer host = host("big", "");
+        SshServer host = usedHost("big", "");
         ChildJvm probe = runOn(
                 "big",
                 "--setting=reconnect-grace=0",

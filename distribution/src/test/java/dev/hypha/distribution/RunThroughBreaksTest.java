@@ -22,7 +22,7 @@ class RunThroughBreaksTest extends RunFixture {
 
     @Test
     void aCallRunsOnceAndEachLineIsShownOnceThroughAResetSilenceAndASuspension() throws Exception {
-        SshServer host = host("big", ForwardedPort.LOGIN);
+        SshServer host = usedHost("big", ForwardedPort.LOGIN);
         Path counted = Files.createFile(folder.resolve("counted"));
         try (ForwardedPort calls = new ForwardedPort()) {
             ChildJvm probe = runOn("big", "--port", calls.port, "-J-Dhypha.run.missed-heartbeats=8", PROBE);
@@ -69,7 +69,7 @@ class RunThroughBreaksTest extends RunFixture {
     /// The forwarded port never refuses, so that is no proof of the worker's end.
     @Test
     void aWorkersEndIsReportedWithinTheGraceAndCtrlCInATerminalEndsItsSuccessor() throws Exception {
-        SshServer host = host("big", ForwardedPort.LOGIN + " JAVA_TOOL_OPTIONS='-Dof=host'");
+        SshServer host = usedHost("big", ForwardedPort.LOGIN + " JAVA_TOOL_OPTIONS='-Dof=host'");
         try (ForwardedPort calls = new ForwardedPort()) {
             ChildJvm probe = runOn("big", "--port", calls.port, PROBE);
 
@@ -91,7 +91,7 @@ class RunThroughBreaksTest extends RunFixture {
 
     @Test
     void nothingIsLeftAfterTheGraceIfTheNetworkNeverReturns() throws Exception {
-        SshServer host = host("big", "");
+        SshServer host = usedHost("big", "");
         ChildJvm probe = runOn(
                 "big", "--setting=reconnect-grace=2s", "-J-Dhypha.run.missed-heartbeats=" + Trial.size(8, 20), PROBE);
         ask(probe, "child");

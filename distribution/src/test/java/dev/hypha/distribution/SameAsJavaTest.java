@@ -98,7 +98,7 @@ class SameAsJavaTest extends RunFixture {
         List<Path> withHypha = Stream.concat(
                         libraries.stream(), lib(libraries.isEmpty() ? CORE + "|logback" : CORE).stream())
                 .toList();
-        Object[] run = {Programs.HOME.resolve("bin/hypha"), "run", "-J-XX:TieredStopAtLevel=1", "-Dshop.tax=7"};
+        Object[] run = join(new Object[] {"-Dshop.tax=7"}, join(workerOptions(), CachedArchive.LAUNCHER, "run"));
         Path jar = jar("shop.jar", main, libraries);
 
         assertResult(
@@ -133,7 +133,7 @@ class SameAsJavaTest extends RunFixture {
                         "XDG_CACHE_HOME",
                         CACHE.toString(),
                         "JDK_JAVA_OPTIONS",
-                        "-Xshare:auto -XX:TieredStopAtLevel=1 -ea:Invoice -Duser.language=de -Duser.country=DE"));
+                        CachedArchive.OPTIONS + " -ea:Invoice -Duser.language=de -Duser.country=DE"));
         try (ChildJvm process = ChildJvm.start(builder.directory(own.toFile()))) {
             String errors = process.endsWith(expected.exitCode());
             Map<String, String> files = new HashMap<>();

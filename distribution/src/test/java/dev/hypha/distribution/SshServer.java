@@ -2,11 +2,13 @@ package dev.hypha.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.PortClaims;
 import dev.hypha.testkit.internal.TcpRelay;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
 /// changes nothing of the machine's own SSH setup.
 final class SshServer implements AutoCloseable {
     private static final Path SSHD = Path.of("/usr/sbin/sshd");
+
+    private static Path sharedCache;
 
     final Path home;
     final TcpRelay link;
@@ -78,6 +82,20 @@ final class SshServer implements AutoCloseable {
                 + " && eval \"$SSH_ORIGINAL_COMMAND\"'";
     }
 
+    /// Links its cache to that of the other hosts that call this.
+    void shareCache() throws IOException {
+        Files.createSymbolicLink(home.resolve(".cache"), sharedCache());
+    }
+
+    private static synchronized Path sharedCache() throws IOException {
+        if (sharedCache == null) {
+            Path folder = Path.of("target/host-cache").toAbsolutePath();
+            NodeFolder.deleteTree(folder);
+            sharedCache = Files.createDirectory(folder);
+        }
+        return sharedCache;
+    }
+
     void forgetHostKey() throws IOException {
         Files.delete(folder.resolve("known_hosts"));
     }
@@ -113,7 +131,7 @@ final class SshServer implements AutoCloseable {
     /// Waits until no process is left, and checks that the only files are jars and classes.
     void assertClean() throws IOException {
         Await.value(this::processes, List::isEmpty);
-        try (Stream<Path> all = Files.walk(home)) {
+        try (Stream<Path> all = Files.walk(home, FileVisitOption.FOLLOW_LINKS)) {
             assertEquals(
                     List.of(),
                     all.filter(file -> Files.isRegularFile(file)

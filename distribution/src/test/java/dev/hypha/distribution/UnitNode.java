@@ -9,13 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A worker of the archive that trusts a key, and a shell that is its client.
+/// A worker of the archive that trusts a key, and a shell that is its client. Its test needs [CachedArchive].
 record UnitNode(Process process, Path folder, String endpoint) implements AutoCloseable {
     /// @param settings lines of its configuration
     static UnitNode start(Path folder, String settings) throws Exception {
         Path file = folder.resolve("deploy.key");
         if (Files.notExists(file)) {
-            Programs.run(Programs.HOME.resolve("bin/hypha"), "unit", "keygen", file);
+            Programs.run(CachedArchive.LAUNCHER, "unit", "keygen", file);
         }
         String endpoint = "tcp://127.0.0.1:" + PortClaims.next();
         Files.writeString(
@@ -28,8 +28,9 @@ record UnitNode(Process process, Path folder, String endpoint) implements AutoCl
                         "units.trusted-keys=" + DeployKey.read(file).publicKey(),
                         settings));
         ProcessBuilder builder =
-                Programs.builder(List.of(Programs.HOME.resolve("bin/hypha"), "node", "--config", "node.properties"));
-        builder.environment().put("JDK_JAVA_OPTIONS", "-Xmx300m -XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=0");
+                Programs.builder(List.of(CachedArchive.LAUNCHER, "node", "--config", "node.properties"));
+        builder.environment()
+                .put("JDK_JAVA_OPTIONS", "-Xmx300m -XX:SoftRefLRUPolicyMSPerMB=0 " + String.join(" ", Programs.LEAN));
         Path log = folder.resolve("node.log");
         Process process =
                 builder.directory(folder.toFile()).redirectOutput(log.toFile()).start();
@@ -43,10 +44,13 @@ record UnitNode(Process process, Path folder, String endpoint) implements AutoCl
         return Programs.run(
                 "bash",
                 "-ec",
-                "cd \"$0\"; export HYPHA_PEERS=$1; deploy() { hypha unit deploy --activate --deploy-key deploy.key \"$@\"; }; "
+                "cd \"$0\"; export HYPHA_PEERS=$1 PATH=$2:$PATH JDK_JAVA_OPTIONS=$3;"
+                        + " deploy() { hypha unit deploy --activate --deploy-key deploy.key \"$@\"; }; "
                         + script,
                 folder,
-                endpoint);
+                endpoint,
+                CachedArchive.LAUNCHER.getParent(),
+                CachedArchive.OPTIONS);
     }
 
     @Override
