@@ -7,12 +7,28 @@ import { chromium } from "playwright-core";
 
 export const address = new URL(process.env.CONSOLE);
 
-/** Runs a scenario. It fails if the page throws, or breaks its security policy. */
-export async function inBrowser(scenario) {
+// Each window would load two pages for its address bar. The option replaces Playwright's, so it repeats what matters of that.
+const DISABLED = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,AimEnabled,PaintHolding,DestroyProfileOnBrowserClose,LensOverlay,OptimizationHints";
+
+/** Runs a scenario in a new browser. */
+export const inBrowser = (scenario) => withBrowser((browser) => inNewPage(browser, scenario));
+
+/** Starts a browser, and closes it after an action. */
+export async function withBrowser(action) {
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM,
-    args: ["--disable-gpu", "--disable-quic", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+    args: ["--disable-gpu", "--disable-quic", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+      `--disable-features=${DISABLED}`],
   });
+  try {
+    await action(browser);
+  } finally {
+    await browser.close();
+  }
+}
+
+/** Runs a scenario with a profile of its own. It fails if the page throws, or breaks its security policy. */
+export async function inNewPage(browser, scenario) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   const faults = [];
   page.setDefaultTimeout(90_000);
@@ -26,7 +42,7 @@ export async function inBrowser(scenario) {
     console.error(faults, page.url(), (await page.innerText("body")).slice(0, 3000));
     throw failure;
   } finally {
-    await browser.close();
+    await page.close();
   }
 }
 

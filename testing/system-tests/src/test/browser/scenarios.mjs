@@ -1,6 +1,7 @@
-// What people do in the web console. BrowserTest prepares the cluster and runs one of these.
+// What people do in the web console. BrowserTest prepares the cluster and names one of these in each line of the input.
 import assert from "node:assert/strict";
-import { address, followByKeys, inBrowser, inspect, proxy, timed } from "./browser.mjs";
+import { createInterface } from "node:readline";
+import { address, followByKeys, inNewPage, inspect, proxy, timed, withBrowser } from "./browser.mjs";
 
 let page;
 const link = (name) => page.getByRole("link", { name }).first();
@@ -182,7 +183,9 @@ const scenarios = {
   async processes() {
     await page.goto(address.href);
     await open("Processes");
-    await page.getByRole("cell", { name: "idle", exact: true }).waitFor();
+    // A worker that has passed the call on may have an idle child too, which has had no call.
+    const cell = (name) => ({ has: page.getByRole("cell", { name, exact: true }) });
+    await page.getByRole("row").filter(cell("idle")).filter(cell("1")).waitFor();
     await see("it crashed with SIGSEGV");
     await inspect(page, "processes");
     await page.setViewportSize({ width: 375, height: 800 });
@@ -430,8 +433,13 @@ const scenarios = {
   },
 };
 
-const [name, argument] = process.argv.slice(2);
-await inBrowser((opened) => {
-  page = opened;
-  return scenarios[name](argument);
+await withBrowser(async (browser) => {
+  for await (const line of createInterface({ input: process.stdin })) {
+    const [name, argument] = JSON.parse(line);
+    await inNewPage(browser, (opened) => {
+      page = opened;
+      return scenarios[name](argument);
+    });
+    console.log("(passed)");
+  }
 });

@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,6 +59,7 @@ class BrowserTest {
 
     private static DevProcess dev;
     private static Curl curl;
+    private static Scenarios scenarios;
     private static ClusterRuntime client;
 
     private final List<JoinHandle<?>> spawned = new ArrayList<>();
@@ -73,6 +73,11 @@ class BrowserTest {
         curl = new Curl(dev.address());
         awaitAllWorkers();
         client = joining("shop").client().start();
+        ProcessBuilder node =
+                new ProcessBuilder("node", SCRIPTS.resolve("scenarios.mjs").toString());
+        node.environment().put("CONSOLE", dev.address().toString());
+        node.environment().put("CHROMIUM", CHROMIUM.orElseThrow().toString());
+        scenarios = new Scenarios(node);
     }
 
     private static ClusterRuntimeBuilder joining(String name) throws Exception {
@@ -96,6 +101,7 @@ class BrowserTest {
 
     @AfterAll
     static void stop() {
+        Optional.ofNullable(scenarios).ifPresent(Scenarios::close);
         Optional.ofNullable(client).ifPresent(ClusterRuntime::kill);
         Optional.ofNullable(dev).ifPresent(DevProcess::close);
     }
@@ -285,17 +291,7 @@ class BrowserTest {
     }
 
     private static String run(String... scenario) throws Exception {
-        List<String> command =
-                new ArrayList<>(List.of("node", SCRIPTS.resolve("scenarios.mjs").toString()));
-        command.addAll(List.of(scenario));
-        ProcessBuilder node = new ProcessBuilder(command);
-        node.environment()
-                .putAll(Map.of(
-                        "CONSOLE",
-                        dev.address().toString(),
-                        "CHROMIUM",
-                        CHROMIUM.orElseThrow().toString()));
-        String output = DevProcess.output(node);
+        String output = scenarios.run(List.of(scenario));
         System.out.print(output);
         return output;
     }
