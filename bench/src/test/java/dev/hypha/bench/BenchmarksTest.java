@@ -36,6 +36,7 @@ class BenchmarksTest {
     @CsvSource(delimiter = '|', textBlock = """
             stream.StreamSpeed                              | exactly once on RocksDB
             coordination.CoordinationSpeed                  | first write after a killed leader
+            graphs.GraphJobSpeed                            | rmat-8
             observation.ObservationOverhead                 | Processor time of a call
             calls.CallSpeed hypha                           | record of 1 MB
             calls.CallSpeed netty-codec-vt netty-echo       | record of 1 MB
@@ -47,7 +48,6 @@ class BenchmarksTest {
             files.FileSpeed count-csv                       | the same over CSV
             files.FileSpeed filter                          | a filter that writes JSON
             graphs.GraphSpeed                               | LCC
-            graphs.GraphJobSpeed                            | rmat-8
             graphs.GraphCheckpoints FOLDER 8                | of CPU time
             graphs.GraphProcesses FOLDER rmat-8             | of one thread
             cluster.FanOut                                  | ratio
