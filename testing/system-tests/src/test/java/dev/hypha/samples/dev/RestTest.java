@@ -286,7 +286,8 @@ class RestTest {
 
         JsonNode waiting = curl.await(task, it -> it.get("state").asText().equals("waiting"));
         assertEquals(1, waiting.at("/children/succeeded").asInt());
-        assertEquals(child, curl.get(task + "/tree").get("deepestRunning").asText());
+        JsonNode tree = curl.await(task + "/tree", it -> it.get("unanswered").isEmpty());
+        assertEquals(child, tree.get("deepestRunning").asText());
         assertTrue(curl.get("/tasks/" + child + "/stack").toString().contains("Shop.reserve"));
         assertFalse(curl.get(task + "/explain").at("/placement/verdicts").isEmpty());
         assertEquals(
