@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Every request and route against no right, another team, the owner, a reader and an operator, under the policy of
 /// `docs/teams.md`. It fails for a route, a kind of request or a function of Hypha that has no row.
 @Timeout(600)
+@Tag("large")
 class RightsTableTest {
     private static TeamCluster cluster;
     private static ClusterRuntime node;

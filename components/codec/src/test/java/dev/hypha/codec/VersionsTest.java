@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two nodes with different versions of records that have components of all types: whatever they have sent each other
@@ -24,6 +25,7 @@ class VersionsTest {
     private final RecordsOfAllTypes records = new RecordsOfAllTypes(random);
 
     @Test
+    @Tag("large")
     void recordsArriveWhateverWasReadBefore() {
         int turn = random.nextInt(4);
         Node older = new Node(RecordsOfAllTypes.source(turn, "", ""));

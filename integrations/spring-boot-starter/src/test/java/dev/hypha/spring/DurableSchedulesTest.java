@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +80,7 @@ class DurableSchedulesTest {
     }
 
     @Test
+    @Tag("large")
     void sixFieldsMeanWhatTheyMeanToSpring() {
         for (String time : List.of("0 0 9", "10/45 5-40/30 */24")) {
             for (String days : List.of(

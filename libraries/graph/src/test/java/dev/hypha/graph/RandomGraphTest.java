@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ class RandomGraphTest {
     }
 
     @Test
+    @Tag("large")
     void workersThatShareTheReadingOfAFileComeToTheSame(@TempDir Path folder) throws IOException, InterruptedException {
         for (long seed = SEED; seed < SEED + GRAPHS / 2; seed++) {
             Random random = new Random(seed);

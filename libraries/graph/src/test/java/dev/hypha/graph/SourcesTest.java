@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -167,6 +168,7 @@ class SourcesTest {
     }
 
     @Test
+    @Tag("large")
     void theTopologyTakesAtMostTwelveBytesAnEdge() throws InterruptedException {
         RmatSource source = new RmatSource(14, 16, 1);
         for (GraphProgram program : List.of(

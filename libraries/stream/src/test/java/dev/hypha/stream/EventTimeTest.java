@@ -297,6 +297,7 @@ class EventTimeTest {
     }
 
     @Test
+    @Tag("large")
     void aLossEveryHourNeverEndsTheJob() {
         int hours = Integer.getInteger("hypha.test.losses", 500);
         try (var job = counting(views -> views, 1)) {

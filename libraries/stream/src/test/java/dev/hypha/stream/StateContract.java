@@ -24,6 +24,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,6 +215,7 @@ public abstract class StateContract {
     }
 
     @Test
+    @Tag("large")
     void aLeftJoinNeverHasAnEmptyPartnerBesideAMatch() {
         check(
                 5 * seeds(),

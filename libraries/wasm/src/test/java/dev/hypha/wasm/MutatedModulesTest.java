@@ -24,6 +24,7 @@ class MutatedModulesTest {
     private static final WasmOptions SMALL = WasmOptions.DEFAULT.memory(2 << 20).output(1 << 20);
 
     @Test
+    @Tag("large")
     void mutatedModulesEndWithACode() throws Exception {
         List<byte[]> originals = new ArrayList<>();
         for (String name : List.of("probe", "wasi", "words-c", "words-rust", "words-assemblyscript")) {

@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -153,6 +154,7 @@ class PolicyFileTest {
     }
 
     @Test
+    @Tag("large")
     void aDamagedFileIsAnotherPolicyOrRefused() {
         Random random = new Random(9);
         String starter = StarterPolicy.text("shop").replaceAll("(?m)^ *#.*\n", "");

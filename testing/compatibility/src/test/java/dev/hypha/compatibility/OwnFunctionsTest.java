@@ -29,6 +29,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -243,6 +244,7 @@ class OwnFunctionsTest {
 
     @ParameterizedTest
     @MethodSource("changes")
+    @Tag("large")
     void itIsAsThePageSays(String change) throws Exception {
         String after = BEFORE;
         List<String> edits = CHANGES.get(change);

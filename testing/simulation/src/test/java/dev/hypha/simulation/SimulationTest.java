@@ -22,14 +22,14 @@ class SimulationTest {
     private final Findings findings = new Findings(new PrintWriter(printed));
 
     @Test
-    void theFirst300SeedsViolateNothing() {
-        assertPass(1, 300);
+    void theFirst100SeedsViolateNothing() {
+        assertPass(1, 100);
     }
 
     @Test
     @Tag("large")
     void theSeedsUpTo2000ViolateNothing() {
-        assertPass(301, 2_000);
+        assertPass(101, 2_000);
     }
 
     private void assertPass(long first, long last) {

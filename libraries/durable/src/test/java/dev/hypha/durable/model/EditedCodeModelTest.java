@@ -50,6 +50,7 @@ class EditedCodeModelTest {
 
     /// Retries after a rollback of a marker, after a step before a checkpoint was removed, and around failed branches.
     @Test
+    @Tag("large")
     void rareSeeds() throws Exception {
         run(LongStream.of(111, 232, 702, 783, 1032, 2609), TestDatabase.sqlite(folder.resolve("calls.db")));
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class RocksRowsTest {
     }
 
     @Test
+    @Tag("large")
     void anyRowIsFound() throws IOException {
         try (RowStore store = RocksRowStore.open(folder)) {
             RowTable other = write(store, 2, false);

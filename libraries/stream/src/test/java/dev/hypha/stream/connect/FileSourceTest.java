@@ -255,6 +255,7 @@ class FileSourceTest {
     }
 
     @Test
+    @Tag("large")
     void damagedFilesGiveEventsOrBrokenLinesAndNothingTwice() throws IOException {
         Random random = new Random(1);
         for (int file = 0; file < 300; file++) {

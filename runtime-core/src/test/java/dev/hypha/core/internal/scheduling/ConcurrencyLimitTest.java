@@ -14,6 +14,7 @@ import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -270,6 +271,7 @@ class ConcurrencyLimitTest {
 
     @ParameterizedTest
     @CsvSource({"100, 1000", "2990, 3000", "4700, 5000", "9850, 10000", "59000, 60000", "300, 3500"})
+    @Tag("large")
     void aFirstBurstMeetsItsDeadline(int time, int within) {
         worker.spawn(function, 3, new Waits(20));
         worker.spawn(function, 2, new Waits(500));
@@ -347,6 +349,7 @@ class ConcurrencyLimitTest {
     }
 
     @Test
+    @Tag("large")
     void whatAnEarlierBatchHasTaughtMissesNoDeadline() {
         for (int calls = 1_500; calls < 2_000; calls += 100) {
             worker.within = 0;
