@@ -21,7 +21,4 @@ abstract class ChildCall<R> extends Handle<R> {
     ///
     /// @return the execution on this node, which the caller of this method must cancel; or null
     abstract @Nullable Execution requestCancel();
-
-    /// Whether the call waits in the queue of this node or of another one.
-    abstract boolean waitsInQueue();
 }

@@ -422,7 +422,7 @@ sealed class SpawnedCall<R> extends ChildCall<R>
     }
 
     @Override
-    boolean waitsInQueue() {
+    public boolean waitsInQueue() {
         return target() instanceof LocalExecution here ? here.state().waitsFor(Wait.QUEUE) : isQueuedThere();
     }
 

@@ -269,4 +269,7 @@ public abstract class Handle<R> implements JoinHandle<R> {
 
     /// Whether the current attempt has certainly not started.
     public abstract boolean waitsToStart();
+
+    /// Whether the call waits in the queue of this node or of another one.
+    public abstract boolean waitsInQueue();
 }

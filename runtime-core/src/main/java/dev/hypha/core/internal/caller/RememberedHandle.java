@@ -46,4 +46,9 @@ final class RememberedHandle<R> extends Handle<R> {
     public boolean waitsToStart() {
         return false;
     }
+
+    @Override
+    public boolean waitsInQueue() {
+        return false;
+    }
 }

@@ -239,11 +239,14 @@ final class ScopeCalls<R> {
     private boolean isFull(int held) {
         if (window.isAdaptive() && step.isOver()) {
             step = TimeLimit.of(ScopeWindow.STEP);
-            int waiting = (int)
-                    running.stream().filter(each -> each.handle.waitsToStart()).count();
-            window.adapt(running.size() - waiting, waiting, succeeded + failed);
+            window.adapt(count(handle -> !handle.waitsToStart()), count(Handle::waitsInQueue), succeeded + failed);
         }
         return window.isFull(held);
+    }
+
+    @GuardedBy("this")
+    private int count(Predicate<Handle<R>> which) {
+        return (int) running.stream().filter(each -> which.test(each.handle)).count();
     }
 
     @GuardedBy("this")

@@ -21,8 +21,11 @@ public final class ScopeWindow {
     private static final int SIZE_MIN = 2;
     private static final int SIZE_MAX = 65_536;
 
-    /// The window stops doubling when one in so many of its calls waits.
-    private static final int CALLS_PER_WAITING = 16;
+    /// The window stops doubling when one in so many of its calls is queued.
+    private static final int CALLS_PER_QUEUED = 16;
+
+    /// It then still grows by this part in a step, because the queued calls may need something else than the others.
+    private static final int SLOW_GROWTH_DIVISOR = 8;
 
     /// A node lets the calls of one class follow each other in a child process, so it must have enough of each.
     private static final int SPARE_PER_PROCESS_CLASS = 40;
@@ -89,15 +92,15 @@ public final class ScopeWindow {
     /// Takes one step. Short calls need a longer queue, so those that have ended in the step count too.
     ///
     /// A distant or busy node reports only after several steps that a call waits. Until then the call counts as
-    /// started, and the window would double again and again. So it grows slowly once some calls are known to wait.
+    /// started, and the window would double again and again. So it grows slowly once some calls are queued.
     ///
     /// @param started the unfinished calls that are not known to wait
-    /// @param waiting the other unfinished calls
+    /// @param queued those that wait at a node, and not for a retry or the like
     /// @param ended all calls of the scope that have ended
-    void adapt(int started, int waiting, long ended) {
+    void adapt(int started, int queued, long ended) {
         int spare = processClasses.size() > 1 ? SPARE_PER_PROCESS_CLASS * processClasses.size() : SPARE;
         long reserve = ended - endedBefore + spare;
-        long growth = waiting > size / CALLS_PER_WAITING ? Math.min(size, reserve) : size;
+        long growth = queued > size / CALLS_PER_QUEUED ? Math.min(size, reserve + size / SLOW_GROWTH_DIVISOR) : size;
         size = Math.clamp(2L * started + reserve, SPARE, (int) Math.min(size + growth, SIZE_MAX));
         endedBefore = ended;
     }

@@ -162,4 +162,9 @@ public abstract class SpeculativeHandle<R> extends Handle<R> {
     public final boolean waitsToStart() {
         return original.waitsToStart() && lastSpawned().waitsToStart();
     }
+
+    @Override
+    public final boolean waitsInQueue() {
+        return original.waitsInQueue();
+    }
 }

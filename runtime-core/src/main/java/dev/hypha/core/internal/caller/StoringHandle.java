@@ -70,4 +70,9 @@ final class StoringHandle<R> extends Handle<R> {
     public boolean waitsToStart() {
         return spawned.waitsToStart();
     }
+
+    @Override
+    public boolean waitsInQueue() {
+        return spawned.waitsInQueue();
+    }
 }

@@ -78,6 +78,16 @@ class ScopeWindowTest {
         assertTrue(held <= 16 * processors, held + " calls");
     }
 
+    /// Every eighth call waits for a scarce resource, and all others start at once.
+    @Test
+    void itReachesThousandsWithinTwoSecondsAlthoughSomeCallsAreQueued() {
+        for (int step = 0; step < 40; step++) {
+            int queued = window.size() / 8;
+            window.adapt(window.size() - queued, queued, 0);
+        }
+        assertTrue(window.size() >= 5_000, window.size() + " calls");
+    }
+
     @Test
     void itGrowsOnlyWithFreeMemory() {
         assertEquals(28, heldWithRoomFor(10));
