@@ -4,7 +4,9 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.Submitted;
@@ -14,6 +16,7 @@ import dev.hypha.spring.test.AutoConfigureWorkflowCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,19 @@ class WorkflowCheckTest {
                 });
 
         assertFalse(Files.exists(folder.resolve("production.db")));
+    }
+
+    @Test
+    void aRuntimeOrAStoreOfTheApplicationItselfIsRefusedBeforeItStarts() {
+        for (Class<?> own : List.of(DistributedRuntime.class, Durable.class)) {
+            application("production.db")
+                    .withBean("own", own, () -> fail("it has started"))
+                    .withUserConfiguration(Checking.class)
+                    .run(context -> assertHas(
+                            context.getStartupFailure().getMessage(),
+                            "@AutoConfigureWorkflowCheck needs the starter's",
+                            "@Profile"));
+        }
     }
 
     private static String misfits(WorkflowCheck check, Path export) {

@@ -10,12 +10,18 @@ import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.Faults;
 import dev.hypha.testkit.cluster.TestCluster;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 /// The beans of [AutoConfigureTestCluster]. It ignores addresses, certificates, stores and customizers, so that a test
 /// never joins the cluster that the application is configured for.
 final class TestClusterBeans {
+    @Bean
+    static BeanFactoryPostProcessor hyphaTestClusterGuard() {
+        return beans -> StartersRuntime.require(beans, AutoConfigureTestCluster.class);
+    }
+
     @Bean
     TestCluster hyphaTestCluster(
             Environment environment, HyphaSettings settings, NodeBeans beans, ObjectProvider<ClusterSetup> setups) {

@@ -11,8 +11,10 @@ import dev.hypha.spring.internal.HyphaSettings;
 import dev.hypha.spring.internal.NodeBeans;
 import dev.hypha.spring.internal.NodeLauncher;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.context.annotation.Bean;
 
 /// The beans of [AutoConfigureWorkflowCheck]. It ignores addresses, certificates, stores and customizers, so that a
@@ -24,6 +26,20 @@ final class WorkflowCheckBeans {
         public void close() {
             runtime.close();
         }
+    }
+
+    /// A `Durable` of the application itself would run the calls of its real store.
+    @Bean
+    static BeanFactoryPostProcessor hyphaWorkflowCheckGuard() {
+        return beans -> {
+            StartersRuntime.require(beans, AutoConfigureWorkflowCheck.class);
+            List<String> durables = List.of(beans.getBeanNamesForType(Durable.class, true, false));
+            if (durables.size() > 1) {
+                throw new IllegalStateException(
+                        "@AutoConfigureWorkflowCheck needs the starter's Durable alone, but this" + " context has "
+                                + durables + ". Leave your own out of this test, for example with @Profile");
+            }
+        };
     }
 
     @Bean
