@@ -22,7 +22,10 @@ class Probe {
 
     @DistributedFunction
     static long startChild() throws Exception {
-        new ProcessBuilder("cat").inheritIO().start().waitFor(); // would never end if it got the heartbeats
+        // It would never end if it got the heartbeats.
+        if (new ProcessBuilder("cat").inheritIO().start().waitFor() != 0) {
+            throw new IllegalStateException("cat cannot read its input");
+        }
         return new ProcessBuilder("sleep", "600").start().pid();
     }
 

@@ -22,7 +22,6 @@ import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.transport.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -82,7 +81,7 @@ public final class WorkerMain {
 
     private static final Duration FINISH_PAUSE = Duration.ofMillis(20);
 
-    private final BufferedReader input = new BufferedReader(new InputStreamReader(takeInput(), UTF_8));
+    private final BufferedReader input = new BufferedReader(new InputStreamReader(WorkerInput.take(), UTF_8));
     /// The program may replace `System.out`.
     private final PrintStream output = System.out;
     private final AtomicInteger missedHeartbeats = new AtomicInteger();
@@ -156,23 +155,6 @@ public final class WorkerMain {
         CommonPoolThreads.register();
         RunLog.start();
         new WorkerMain().run();
-    }
-
-    /// Leaves functions an empty input, so that neither they nor the tools that they start take the heartbeats. Java
-    /// cannot move a file descriptor, so `cat` takes it over, and closing the original makes it `/dev/null`. Slurm
-    /// sends SIGTERM to each process of a job, and the input must outlast that.
-    private static InputStream takeInput() {
-        InputStream original = System.in;
-        System.setIn(InputStream.nullInputStream());
-        try {
-            Process relay = new ProcessBuilder("/bin/sh", "-c", "trap '' TERM; exec cat")
-                    .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            original.close();
-            return relay.getInputStream();
-        } catch (IOException e) {
-            return original; // Windows
-        }
     }
 
     private void run() {
