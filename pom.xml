@@ -110,7 +110,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Releases share the Maven version. mvnw sets the commit if git knows it. -->
-    <release.number>6</release.number>
+    <release.number>7</release.number>
     <release.commit/>
 
     <!-- Surefire's default; a module appends with <argLine>...</argLine> in its own properties. Never add-opens,

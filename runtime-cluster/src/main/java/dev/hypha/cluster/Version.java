@@ -15,7 +15,7 @@ final class Version {
     static final String CURRENT = read();
 
     /// The number is `release.number` of the root POM. It is repeated here for class paths without manifests.
-    static final HyphaRelease RELEASE = new HyphaRelease(6, commit());
+    static final HyphaRelease RELEASE = new HyphaRelease(7, commit());
 
     private Version() {}
 

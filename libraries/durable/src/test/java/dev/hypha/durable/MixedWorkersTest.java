@@ -58,7 +58,7 @@ class MixedWorkersTest extends WithWorkers {
     }
 
     @ParameterizedTest
-    @CsvSource({"bdb0278, false", "bdb0278, true", "c18b575, true", "21c5e9d, true"})
+    @CsvSource({"bdb0278, false", "bdb0278, true", "c18b575, true", "21c5e9d, true", "19e2b4a, true"})
     void waitingParentsFinish(String release, boolean onPostgres) throws Exception {
         database = onPostgres ? TestDatabase.postgres() : database;
         scripts.define("order", Released::order);
@@ -86,7 +86,7 @@ class MixedWorkersTest extends WithWorkers {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bdb0278", "c18b575", "21c5e9d"})
+    @ValueSource(strings = {"bdb0278", "c18b575", "21c5e9d", "19e2b4a"})
     void aMarkerFindsItsPlaceInAHistoryThatBothHaveWritten(String release) throws Exception {
         start();
         submitParent("order", Released::order);

@@ -41,6 +41,13 @@ class ReleasedSeedsTest {
     private static final int FULL_SEEDS = 500;
     private static final int SHOWN_PROBLEMS = 5;
 
+    /// Seeds with rare inputs, whose results have changed between two releases that are no longer both compared.
+    private static final Map<SeedKind, List<Long>> RARE_SEEDS = Map.of(
+            SeedKind.TABLES, List.of(29L, 385L, 485L),
+            SeedKind.TEXTS, List.of(167L),
+            SeedKind.PARTITIONS, List.of(4L, 45L),
+            SeedKind.WORKFLOWS, List.of(52L));
+
     private static final Map<String, SeedRunner> RUNNERS = new LinkedHashMap<>();
     private static final List<AutoCloseable> STARTED = new ArrayList<>();
 
@@ -111,6 +118,7 @@ class ReleasedSeedsTest {
         Set<Long> seeds = new TreeSet<>();
         int count = Integer.getInteger("hypha.test.seeds", Trial.size(kind.briefSeeds, FULL_SEEDS));
         LongStream.range(Trial.SEED, Trial.SEED + count).forEach(seeds::add);
+        seeds.addAll(RARE_SEEDS.getOrDefault(kind, List.of()));
         accepted.stream()
                 .filter(entry -> entry.example().kind() == kind)
                 .forEach(entry -> seeds.add(entry.example().seed()));
