@@ -7,23 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// Batches with child processes and with files, while one worker still runs the last release.
+/// Batches with child processes and with files, while one worker still runs one of the last two releases.
 @Timeout(300)
 @Tag("process")
 class MixedChildrenAndFilesTest {
     private static final Path CHILDREN = Path.of("src/test/programs/children");
     private static final Path FILES = Path.of("src/test/programs/files");
 
-    @Test
-    void bothClientsGetTheirResults(@TempDir Path folder) throws Exception {
-        Program released = Program.of(
-                "released",
-                List.of(Program.CLIENT, CHILDREN),
-                ReleasedState.newest().classPath());
+    @ParameterizedTest
+    @MethodSource("dev.hypha.compatibility.ReleasedState#lastTwo")
+    void bothClientsGetTheirResults(ReleasedState state, @TempDir Path folder) throws Exception {
+        Program released = Program.of("released", List.of(Program.CLIENT, CHILDREN), state.classPath());
         Program today = Program.of("today", List.of(Program.CLIENT, CHILDREN, FILES), ClassPath.all());
         try (ChildJvm first = released.node(1);
                 ChildJvm _ = today.nodeBeside(first, 1)) {

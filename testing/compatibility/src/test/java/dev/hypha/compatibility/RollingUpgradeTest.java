@@ -11,7 +11,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,13 +29,16 @@ class RollingUpgradeTest {
     private Path folder;
 
     static List<ReleasedState> earlier() throws IOException {
-        ReleasedState newest = ReleasedState.newest();
-        return ReleasedState.all().stream().filter(each -> !each.equals(newest)).toList();
+        List<ReleasedState> lastTwo = ReleasedState.lastTwo();
+        return ReleasedState.all().stream()
+                .filter(each -> !lastTwo.contains(each))
+                .toList();
     }
 
-    @Test
-    void noCallIsLostOrWrongWhileNodesOfTheLastReleaseAreReplaced() throws Exception {
-        noCallIsLostOrWrongWhileNodesAreReplaced(ReleasedState.newest());
+    @ParameterizedTest
+    @MethodSource("dev.hypha.compatibility.ReleasedState#lastTwo")
+    void noCallIsLostOrWrongWhileNodesOfARecentReleaseAreReplaced(ReleasedState state) throws Exception {
+        noCallIsLostOrWrongWhileNodesAreReplaced(state);
     }
 
     @ParameterizedTest
