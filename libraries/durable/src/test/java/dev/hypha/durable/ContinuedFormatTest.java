@@ -9,26 +9,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.TaskContext;
 import dev.hypha.testkit.internal.Await;
-import dev.hypha.testkit.internal.Fixtures;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Carried compensations, a kept refusal, a checkpoint's position and an unasked marker are read as first stored.
 @Timeout(180)
 class ContinuedFormatTest extends WithWorkers {
     private static final Instant BEGIN = Instant.parse("2060-01-01T00:00:00Z");
 
-    /// Writes the fixture into a folder.
+    /// Writes the fixtures into a folder.
     public static void main(String[] arguments) throws Exception {
-        new ContinuedFormatTest().write(Path.of(arguments[0], "continued-1.sql"));
+        RowFixtures.write(arguments[0], "continued", ContinuedFormatTest::new, ContinuedFormatTest::write);
         System.exit(0);
     }
 
     private void write(Path file) throws Exception {
-        database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
         waitingBytes = 0;
         setClock(BEGIN);
         start();
@@ -55,9 +56,25 @@ class ContinuedFormatTest extends WithWorkers {
         killAndDump(file);
     }
 
-    @Test
-    void eachRowKeepsItsMeaning() throws Exception {
-        restore(Path.of("src/test/resources/schema-1/continued-1.sql"));
+    static List<Path> fixtures() throws IOException {
+        return RowFixtures.ofSqlite("continued");
+    }
+
+    static List<Path> postgresFixtures() throws IOException {
+        return RowFixtures.ofPostgres("continued");
+    }
+
+    @ParameterizedTest
+    @MethodSource("postgresFixtures")
+    @Tag("process")
+    void eachRowKeepsItsMeaningOnPostgres(Path fixture) throws Exception {
+        eachRowKeepsItsMeaning(fixture);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void eachRowKeepsItsMeaning(Path fixture) throws Exception {
+        restore(fixture);
         setClock(BEGIN.plus(ofHours(1)));
         start();
         assertTrue(durable.cancel("rental"));

@@ -6,12 +6,14 @@ import static java.time.Duration.ofHours;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.testkit.internal.Await;
-import dev.hypha.testkit.internal.Fixtures;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A saga that was deleted before it was undone is read as it was first stored.
 @Timeout(180)
@@ -19,14 +21,13 @@ class DeletedFormatTest extends WithWorkers {
     private static final Instant BEGIN = Instant.parse("2060-01-01T00:00:00Z");
     private static final Start KEYED = Start.NOW.limitedBy("customer", "17");
 
-    /// Writes the fixture into a folder.
+    /// Writes the fixtures into a folder.
     public static void main(String[] arguments) throws Exception {
-        new DeletedFormatTest().write(Path.of(arguments[0], "deleted-1.sql"));
+        RowFixtures.write(arguments[0], "deleted", DeletedFormatTest::new, DeletedFormatTest::write);
         System.exit(0);
     }
 
     private void write(Path file) throws Exception {
-        database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
         setClock(BEGIN);
         start();
         durable.limit("customer", Limit.running(1));
@@ -40,9 +41,25 @@ class DeletedFormatTest extends WithWorkers {
         killAndDump(file);
     }
 
-    @Test
-    void itsKeyWaitsAndThenItIsRemoved() throws Exception {
-        restore(Path.of("src/test/resources/schema-1/deleted-1.sql"));
+    static List<Path> fixtures() throws IOException {
+        return RowFixtures.ofSqlite("deleted");
+    }
+
+    static List<Path> postgresFixtures() throws IOException {
+        return RowFixtures.ofPostgres("deleted");
+    }
+
+    @ParameterizedTest
+    @MethodSource("postgresFixtures")
+    @Tag("process")
+    void itsKeyWaitsAndThenItIsRemovedOnPostgres(Path fixture) throws Exception {
+        itsKeyWaitsAndThenItIsRemoved(fixture);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void itsKeyWaitsAndThenItIsRemoved(Path fixture) throws Exception {
+        restore(fixture);
         setClock(BEGIN.plus(ofHours(1)));
         start();
         durable.submit("booking", repeatable("again"), KEYED);

@@ -5,26 +5,31 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
-import dev.hypha.testkit.internal.Fixtures;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// What an attempt does instead of a failed branch is checked like all else.
 @Timeout(180)
 class DetourTest extends WithWorkers {
-    private static final Path FIXTURE = Path.of("src/test/resources/schema-1/detour-1.sql");
-
-    /// Writes the fixture into a folder.
+    /// Writes the fixtures into a folder.
     public static void main(String[] arguments) throws Exception {
-        DetourTest test = new DetourTest();
-        test.database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
-        test.runUntilGo(() -> months(2, false));
-        test.killAndDump(Path.of(arguments[0]).resolve(FIXTURE.getFileName()));
+        RowFixtures.write(arguments[0], "detour", DetourTest::new, DetourTest::write);
         System.exit(0);
+    }
+
+    private void write(Path file) throws Exception {
+        setClock(Instant.parse("2060-01-01T00:00:00Z"));
+        runUntilGo(() -> months(2, false));
+        killAndDump(file);
     }
 
     private static void failOnceAfter(String step) throws InterruptedException {
@@ -67,9 +72,25 @@ class DetourTest extends WithWorkers {
         awaitReason("id", reason);
     }
 
-    @Test
-    void aStoredDetourBlocksToo() throws Exception {
-        restore(FIXTURE);
+    static List<Path> fixtures() throws IOException {
+        return RowFixtures.ofSqlite("detour");
+    }
+
+    static List<Path> postgresFixtures() throws IOException {
+        return RowFixtures.ofPostgres("detour");
+    }
+
+    @ParameterizedTest
+    @MethodSource("postgresFixtures")
+    @Tag("process")
+    void aStoredDetourBlocksTooOnPostgres(Path fixture) throws Exception {
+        aStoredDetourBlocksToo(fixture);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void aStoredDetourBlocksToo(Path fixture) throws Exception {
+        restore(fixture);
         scripts.define("id", () -> months(1, false));
         start();
         durable.signal("id", "go", "");

@@ -1,29 +1,36 @@
 package dev.hypha.durable;
 
+import static java.time.Duration.ofHours;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hypha.testkit.internal.Fixtures;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Code without a marker has gone on behind it. A retry after that blocks only code that differs from the failed one.
 @Timeout(180)
 class DroppedMarkerTest extends WithWorkers {
-    private static final Path FIXTURE = Path.of("src/test/resources/schema-1/dropped-marker-1.sql");
+    private static final Instant BEGIN = Instant.parse("2060-01-01T00:00:00Z");
 
     private final AtomicBoolean isBroken = new AtomicBoolean(true);
 
-    /// Writes the fixture into a folder.
+    /// Writes the fixtures into a folder.
     public static void main(String[] arguments) throws Exception {
-        DroppedMarkerTest test = new DroppedMarkerTest();
-        test.database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
-        test.failAfterRollback(true);
-        test.killAndDump(Path.of(arguments[0]).resolve(FIXTURE.getFileName()));
+        RowFixtures.write(arguments[0], "dropped-marker", DroppedMarkerTest::new, DroppedMarkerTest::write);
         System.exit(0);
+    }
+
+    private void write(Path file) throws Exception {
+        setClock(BEGIN);
+        failAfterRollback(true);
+        killAndDump(file);
     }
 
     private String order(boolean hasMarker) throws InterruptedException {
@@ -69,9 +76,26 @@ class DroppedMarkerTest extends WithWorkers {
         }
     }
 
-    @Test
-    void theStoredNotesSayWhichCodeHasFailed() throws Exception {
-        restore(FIXTURE);
+    static List<Path> fixtures() throws IOException {
+        return RowFixtures.ofSqlite("dropped-marker");
+    }
+
+    static List<Path> postgresFixtures() throws IOException {
+        return RowFixtures.ofPostgres("dropped-marker");
+    }
+
+    @ParameterizedTest
+    @MethodSource("postgresFixtures")
+    @Tag("process")
+    void theStoredNotesSayWhichCodeHasFailedOnPostgres(Path fixture) throws Exception {
+        theStoredNotesSayWhichCodeHasFailed(fixture);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void theStoredNotesSayWhichCodeHasFailed(Path fixture) throws Exception {
+        restore(fixture);
+        setClock(BEGIN.plus(ofHours(1)));
         isBroken.set(false);
         scripts.define("id", () -> order(false));
         start();

@@ -8,7 +8,6 @@ import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
 import dev.hypha.durable.Scripts.Position;
 import dev.hypha.testkit.internal.ChildJvm;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -24,8 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What only a failed attempt has done never blocks. What the current attempt has done or repeated does.
 @Timeout(180)
 class FailedAttemptsTest extends WithWorkers {
-    private static final Path FIXTURE = Path.of("src/test/resources/schema-1/failed-attempts-1.sql");
-
     private void submitRetrying(Callable<String> code) {
         scripts.define("id", code);
         var _ = durable.submit("id", repeatable("id").retrying(RetryPolicy.upTo(2)));
@@ -283,19 +280,5 @@ class FailedAttemptsTest extends WithWorkers {
         awaitRest("id", "'go'");
         release(() -> Durable.current().continueAsNew(repeatable(step("bill"))));
         awaitReason("id", "before a request (such as submit, send or cancel) after the step 'bill'");
-    }
-
-    /// The first attempt has taken `first`, and run two steps. The second has repeated `first`, and waits for `second`.
-    @Test
-    void theStoredListStillTellsTheAttemptsApart() throws Exception {
-        database = TestDatabase.sqlite(folder.resolve("stored.db"));
-        restore(FIXTURE);
-        database.sql("UPDATE $queue SET waiting = NULL");
-        scripts.define("id", () -> "" + take("other"));
-        start();
-        awaitReason("id", "goes on without the message 'a' of 'book'");
-
-        release(() -> Durable.current().continueAsNew(repeatable("state " + take("first"))));
-        assertEquals("state 1 done", join("id"));
     }
 }

@@ -5,21 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.UnreadMessages;
 import dev.hypha.testkit.internal.Await;
-import dev.hypha.testkit.internal.Fixtures;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The notes of false markers and of reported signals are read as they were first stored.
 @Timeout(180)
 class NotesFormatTest extends WithWorkers {
-    private static final Path FIXTURE = Path.of("src/test/resources/schema-1/notes-1.sql");
-
-    /// Writes the fixture into a folder.
+    /// Writes the fixtures into a folder.
     public static void main(String[] arguments) throws Exception {
-        new NotesFormatTest().write(Path.of(arguments[0]).resolve(FIXTURE.getFileName()));
+        RowFixtures.write(arguments[0], "notes", NotesFormatTest::new, NotesFormatTest::write);
         System.exit(0);
     }
 
@@ -40,7 +41,6 @@ class NotesFormatTest extends WithWorkers {
     }
 
     private void write(Path file) throws Exception {
-        database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
         waitingBytes = 0;
         setClock(Instant.parse("2060-01-01T00:00:00Z"));
         markWhileItWaits();
@@ -66,9 +66,25 @@ class NotesFormatTest extends WithWorkers {
         assertBothAnswersShowOnce();
     }
 
-    @Test
-    void aStoredFalseAnswerShowsWithoutARun() throws Exception {
-        restore(FIXTURE);
+    static List<Path> fixtures() throws IOException {
+        return RowFixtures.ofSqlite("notes");
+    }
+
+    static List<Path> postgresFixtures() throws IOException {
+        return RowFixtures.ofPostgres("notes");
+    }
+
+    @ParameterizedTest
+    @MethodSource("postgresFixtures")
+    @Tag("process")
+    void aStoredFalseAnswerShowsWithoutARunOnPostgres(Path fixture) throws Exception {
+        aStoredFalseAnswerShowsWithoutARun(fixture);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void aStoredFalseAnswerShowsWithoutARun(Path fixture) throws Exception {
+        restore(fixture);
         scripts.define("order", NotesFormatTest::marked);
         start();
         assertEquals(
@@ -77,9 +93,17 @@ class NotesFormatTest extends WithWorkers {
         assertBothAnswersShowOnce();
     }
 
-    @Test
-    void signalsThatWereReportedAreNotReportedAgain() throws Exception {
-        restore(FIXTURE);
+    @ParameterizedTest
+    @MethodSource("postgresFixtures")
+    @Tag("process")
+    void signalsThatWereReportedAreNotReportedAgainOnPostgres(Path fixture) throws Exception {
+        signalsThatWereReportedAreNotReportedAgain(fixture);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void signalsThatWereReportedAreNotReportedAgain(Path fixture) throws Exception {
+        restore(fixture);
         try (DurableStore store = database.open()) {
             long[] ended = {store.queries().row("unread").orElseThrow().seq()};
             assertEquals(List.of(), store.unreadMessages().claim(ended));

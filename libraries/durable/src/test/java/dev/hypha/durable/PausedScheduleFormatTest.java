@@ -3,24 +3,27 @@ package dev.hypha.durable;
 import static java.time.Duration.ofDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hypha.testkit.internal.Fixtures;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A paused schedule and the waiting runs of its backfill are read as they were first stored.
 @Timeout(180)
 class PausedScheduleFormatTest extends WithSchedule {
-    /// Writes the fixture into a folder.
+    /// Writes the fixtures into a folder.
     public static void main(String[] arguments) throws Exception {
-        new PausedScheduleFormatTest().write(Path.of(arguments[0], "paused-schedule-1.sql"));
+        RowFixtures.write(
+                arguments[0], "paused-schedule", PausedScheduleFormatTest::new, PausedScheduleFormatTest::write);
         System.exit(0);
     }
 
     private void write(Path file) throws Exception {
-        database = TestDatabase.sqlite(Fixtures.scratch().resolve("calls.db"));
         startWithSchedule();
         advance(ofDays(1));
         awaitSuccess(id(1));
@@ -29,9 +32,25 @@ class PausedScheduleFormatTest extends WithSchedule {
         killAndDump(file);
     }
 
-    @Test
-    void itStaysPausedAndThenItsBackfillRuns() throws Exception {
-        restore(Path.of("src/test/resources/schema-1/paused-schedule-1.sql"));
+    static List<Path> fixtures() throws IOException {
+        return RowFixtures.ofSqlite("paused-schedule");
+    }
+
+    static List<Path> postgresFixtures() throws IOException {
+        return RowFixtures.ofPostgres("paused-schedule");
+    }
+
+    @ParameterizedTest
+    @MethodSource("postgresFixtures")
+    @Tag("process")
+    void itStaysPausedAndThenItsBackfillRunsOnPostgres(Path fixture) throws Exception {
+        itStaysPausedAndThenItsBackfillRuns(fixture);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void itStaysPausedAndThenItsBackfillRuns(Path fixture) throws Exception {
+        restore(fixture);
         setClock(BEGIN.plus(ofDays(3)));
         assertEquals(0, fire());
         defineReport();

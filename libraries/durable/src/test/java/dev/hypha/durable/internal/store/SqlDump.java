@@ -23,6 +23,7 @@ public final class SqlDump {
         String schema = dialect.expand(String.join(";", Schema.SCRIPTS)).replaceAll("\\s+", " ");
         List<String> lines =
                 Stream.of(schema.split(";", -1)).map(String::strip).collect(Collectors.toCollection(ArrayList::new));
+        lines.addAll(indexesOfWaits(connection));
         for (String table :
                 TABLE.matcher(schema).results().map(it -> it.group(1)).toList()) {
             lines.addAll(new Sql(connection, dialect)
@@ -36,6 +37,18 @@ public final class SqlDump {
                         ? "SELECT setval('hypha_durable_tokens', 1000), setval('hypha_durable_calls_seq_seq', 1000)"
                         : "UPDATE hypha_durable_tokens SET last = 1000");
         return lines;
+    }
+
+    /// The indexes that are no part of the schema's scripts, as the database has them.
+    public static List<String> indexesOfWaits(Connection connection) throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        String definitions = dialect instanceof PostgresDialect
+                ? "SELECT replace(indexdef, schemaname || '.', '') FROM pg_indexes WHERE schemaname = current_schema()"
+                        + " AND tablename = '$waits' AND indexname <> '$waits_pkey' ORDER BY indexname"
+                : "SELECT sql FROM sqlite_master WHERE type = 'index' AND tbl_name = '$waits' AND sql IS NOT NULL"
+                        + " ORDER BY name";
+        return new Sql(connection, dialect)
+                .query(definitions, row -> row.getString(1).replaceAll("\\s+", " "));
     }
 
     private static String values(ResultSet row, boolean postgres) throws SQLException {
