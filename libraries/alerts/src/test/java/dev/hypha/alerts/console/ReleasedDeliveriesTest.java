@@ -62,6 +62,7 @@ class ReleasedDeliveriesTest {
         try (Webhook webhook = new Webhook()) {
             folder = Fixtures.scratch();
             raiseAndEnd("before its time", Optional.empty());
+            Files.write(fixtures.resolve("no-receiver.json"), stored());
             raiseAndEnd("confirmed", Optional.of(webhook));
             Files.write(fixtures.resolve("receiver-added.json"), stored());
 
@@ -157,6 +158,10 @@ class ReleasedDeliveriesTest {
         return Fixtures.named("receiver-added.json");
     }
 
+    static List<Path> withoutReceiver() throws IOException {
+        return Fixtures.named("no-receiver.json");
+    }
+
     @ParameterizedTest
     @MethodSource("down")
     void aReceiverGetsWhatItHasMissedHoweverOldThatIs(Path fixture) throws IOException {
@@ -184,6 +189,17 @@ class ReleasedDeliveriesTest {
             restore(fixture, Files.readString(fixture).contains("\"owed\"") ? RECENT : LONG_AGO, former);
             assertEquals(List.of(), sentTo(added));
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("withoutReceiver")
+    void onlyTheFieldMarksOwedKeepsARecentAlertFromANewReceiver(Path fixture) throws IOException {
+        assertEquals(List.of(), sentAfterUpgrade(fixture, RECENT));
+
+        Path unmarked = Files.writeString(
+                folder.resolve("unmarked.json"), Files.readString(fixture).replace(",\"marksOwed\":true", ""));
+        folder = Files.createDirectory(folder.resolve("second"));
+        assertEquals(List.of("before its time ended"), sentAfterUpgrade(unmarked, RECENT));
     }
 
     @Test
