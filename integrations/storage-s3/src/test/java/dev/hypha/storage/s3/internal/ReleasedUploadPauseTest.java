@@ -66,6 +66,32 @@ class ReleasedUploadPauseTest {
         }
     }
 
+    /// Writes a job that the fourth release has begun, and a later one has continued. Only its stored rule tells it
+    /// from
+    /// a new job.
+    static final class Continued {
+        private Continued() {}
+
+        public static void main(String[] arguments) throws Exception {
+            S3Storage.configure(Server.settings());
+            Path folder = Path.of(arguments[0]);
+            Fixtures.unpack(Path.of("src/test/resources/released", FOURTH, "upload-pause.zip"), folder);
+            try (CheckpointStore store = FileCheckpointStore.open(folder)) {
+                continueWithANewObject(BUSY, store);
+            }
+        }
+    }
+
+    /// A new object takes away the traces of the fourth release.
+    private static void continueWithANewObject(String name, CheckpointStore store) throws Exception {
+        try (RunningStream job = start(name, store)) {
+            long before = Await.value(job::progress, seen -> seen.rounds() > 0).events();
+            upload(name, "new " + System.nanoTime());
+            Await.until(() -> job.progress().events() > before);
+            job.pause();
+        }
+    }
+
     private static Instant upload(String job, String key) throws IOException {
         Instant now = Instant.now();
         Server.put(TOP.resolve(job + "/" + key), now + "\n");
@@ -114,17 +140,25 @@ class ReleasedUploadPauseTest {
         Fixtures.unpack(fixture, folder);
         try (CheckpointStore store = FileCheckpointStore.open(folder)) {
             for (String name : List.of(BUSY, SILENT, BUSY, SILENT)) {
-                try (RunningStream job = start(name, store)) {
-                    // A new object takes away the traces of the release.
-                    long before = Await.value(job::progress, seen -> seen.rounds() > 0)
-                            .events();
-                    upload(name, "new " + System.nanoTime());
-                    Await.until(() -> job.progress().events() > before);
-                    job.pause();
-                }
+                continueWithANewObject(name, store);
                 assertEquals(
                         List.of(fixture.getParent().endsWith(FOURTH) ? "NONE" : "DAY"), storedRules(store, name), name);
             }
+        }
+    }
+
+    static List<Path> continued() throws IOException {
+        return Fixtures.named("upload-pause-continued.zip");
+    }
+
+    @ParameterizedTest
+    @MethodSource("continued")
+    void theRuleThatAReleaseHasStoredIsKept(Path fixture) throws Exception {
+        Fixtures.unpack(fixture, folder);
+        try (CheckpointStore store = FileCheckpointStore.open(folder)) {
+            assertEquals(List.of("NONE"), storedRules(store, BUSY));
+            continueWithANewObject(BUSY, store);
+            assertEquals(List.of("NONE"), storedRules(store, BUSY));
         }
     }
 
