@@ -22,8 +22,8 @@ class ManualOutlineTest {
     private static final Path DOCS = Checkout.file("docs");
     private static final Path INDEX = DOCS.resolve("README.md");
     private static final Pattern PAGE = Pattern.compile("]\\(([\\w-]+\\.md)\\)");
-    private static final Pattern HISTORY =
-            Pattern.compile("(?i)\\b(first|second|third|fourth|fifth|earlier)\\s+((two|three|four)\\s+)?releases?\\b");
+    private static final Pattern HISTORY = Pattern.compile(
+            "(?i)\\b(first|second|third|fourth|fifth|sixth|earlier)\\s+((two|three|four)\\s+)?releases?\\b");
 
     @Test
     void theIndexListsEveryPage() throws IOException {
