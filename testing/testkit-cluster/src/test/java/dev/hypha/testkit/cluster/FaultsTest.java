@@ -206,6 +206,8 @@ class FaultsTest {
         faults.heal();
         cluster.awaitConnected();
         faults.kill("node-1");
+        // Until the client notices, it may still choose the dead node, and that call would be lost.
+        cluster.awaitSeen("client", "node-1", NodeInfo.State.CONNECTING);
         assertEquals("node-2", client.spawn(WorkCalls.where()).join());
         faults.restart("node-1");
         cluster.awaitConnected();
