@@ -191,7 +191,7 @@ Usage: ./hypha bench NAME [ARGUMENTS]
 
 Runs the benchmarks in bench/. Each compares Hypha with a peer or a limit in the same run, because only such ratios hold
 beyond this machine. --peers adds other systems, which are downloaded then (about 400 MB). --against runs calls and
-batches in turns with the jars of a release, such as 21c5e9d; that SYSTEM is hypha@RELEASE.
+batches in turns with the jars of a release, such as 19e2b4a; that SYSTEM is hypha@RELEASE.
 
   calls [--peers] [SYSTEM...]
               calls to another JVM, against bare Netty and Hazelcast; a SYSTEM is hypha, hypha:uds, hypha:inline,
