@@ -30,6 +30,9 @@ import org.codehaus.plexus.compiler.javac.JavaxToolsCompiler;
 @Named("reusing-javac")
 @Singleton
 public final class ReusingJavac extends JavacCompiler {
+    /// The place of the options among the arguments of [JavaCompiler#getTask].
+    private static final int OPTIONS = 3;
+
     private final Map<List<Path>, ClassLoader> loaders = new ConcurrentHashMap<>();
 
     /// Called by Maven.
@@ -42,11 +45,22 @@ public final class ReusingJavac extends JavacCompiler {
             protected JavaCompiler newJavaCompiler() {
                 JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
                 return proxy(JavaCompiler.class, (proxy, method, arguments) -> {
+                    if (method.getName().equals("getTask") && arguments[OPTIONS] instanceof List<?> options) {
+                        arguments[OPTIONS] =
+                                options.stream().filter(ReusingJavac::isUseful).toList();
+                    }
                     Object result = call(javac, method, arguments);
                     return result instanceof StandardJavaFileManager files ? reusing(files) : result;
                 });
             }
         };
+    }
+
+    /// Maven asks for a table of names that avoids a leak of old JDKs. It decodes a name each time that Error Prone
+    /// looks
+    /// at one.
+    private static boolean isUseful(Object option) {
+        return !option.toString().startsWith("-XDuseUnsharedTable");
     }
 
     private StandardJavaFileManager reusing(StandardJavaFileManager files) {
