@@ -131,11 +131,11 @@
     <!-- The binaries that tests use; profiles choose those of other systems. -->
     <postgres.system>linux-amd64</postgres.system>
     <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free code clear this.
-         The third option prefers the serial collector, unless the user chooses another. The last three
-         leave the interpreter sooner, and save the collections while classes load. -->
+         The third option prefers the serial collector, unless the user chooses another. The last two
+         save the collections while classes load. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+NeverActAsServerClassMachine
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
-      -XX:CompileThresholdScaling=0.25 -XX:MetaspaceSize=256m -Xmn256m</test.jit>
+      -XX:MetaspaceSize=256m -Xmn256m</test.jit>
     <!-- For modules with much cryptography. Only the optimizing compiler uses the processor's AES, without which
          nodes miss their heartbeats. It gets only the hottest methods, and the others collect no profiles. -->
     <test.jit.tls>-XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1ProfileCheckcasts
@@ -740,7 +740,7 @@
       </dependencies>
     </profile>
 
-    <!-- Error Prone, NullAway and the format, as errors. .ci/run and .ci/changed turn them on. -->
+    <!-- Error Prone, NullAway and the format, as errors. .ci/run turns them on. -->
     <profile>
       <id>checks</id>
       <activation>

@@ -15,6 +15,8 @@
   <description>A node among others: discovery, membership, failover</description>
 
   <properties>
+    <!-- After a change to these, .ci/run runs the tests of this module early. -->
+    <test.covers>runtime-core transport</test.covers>
     <test.jit.more>${test.jit.tls}</test.jit.more>
   </properties>
 

@@ -14,6 +14,11 @@
   <name>Hypha :: runtime-local</name>
   <description>One or more logical nodes in this JVM</description>
 
+  <properties>
+    <!-- After a change to these, .ci/run runs the tests of this module early. -->
+    <test.covers>runtime-core transport</test.covers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -13,11 +13,12 @@
 
   <artifactId>build-extension</artifactId>
   <name>Hypha :: build-extension</name>
-  <description>Lets Maven test modules side by side, and print a short report; not released</description>
+  <description>Lets Maven test modules side by side, leave out what has passed, and print a short report; not released</description>
 
   <properties>
     <!-- mvnw compiles it with the JDK that Maven runs on. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -26,6 +27,18 @@
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
       <version>3.9.16</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Maven has these two as well. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>9.9.1</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
   </dependencies>

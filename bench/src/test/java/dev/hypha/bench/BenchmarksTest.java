@@ -25,9 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(180)
 @Tag("process")
 class BenchmarksTest {
-    /// The command of the checkout could begin a build within this one.
-    private static final Path ARCHIVE = Checkout.file("distribution/target/hypha/bin/hypha");
-
     @TempDir
     Path folder;
 
@@ -111,7 +108,7 @@ class BenchmarksTest {
         check("dev.hypha.bench." + command, printed);
     }
 
-    private String check(String command, String printed) throws Exception {
+    private String check(String command, String printed, String... options) throws Exception {
         List<String> words = Stream.of(command.split(" +", -1))
                 .map(word -> word.replace("FOLDER", folder.toString()))
                 .toList();
@@ -120,10 +117,10 @@ class BenchmarksTest {
         try (ChildJvm jvm = JvmCommand.of(main, words.subList(1, words.size()).toArray(String[]::new))
                 .options(
                         "-D" + Size.TINY + "=true",
-                        "-Dhypha.bench.command=" + ARCHIVE,
                         "-Djmh.ignoreLock=true",
-                        "-Dhypha.bench.checkout=" + Path.of("").toAbsolutePath().getParent(),
+                        "-Dhypha.bench.checkout=" + Checkout.rootFor("testing/compatibility/released"),
                         "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider")
+                .options(options)
                 .start()) {
             assertEquals(0, jvm.awaitExit(), jvm::output);
             assertTrue(jvm.output().contains(printed), jvm::output);
@@ -135,8 +132,13 @@ class BenchmarksTest {
     @Tag("long")
     void filesCrossASlowLink() throws Exception {
         assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
-        assumeTrue(Files.exists(ARCHIVE), "needs the archive of the module distribution");
-        check("dev.hypha.bench.transfers.TransferSpeed --alone small", "hypha / parallel");
+        // The command of the checkout could begin a build within this one.
+        Path archive = Checkout.file("distribution/target/hypha/bin/hypha");
+        assumeTrue(Files.exists(archive), "needs the archive of the module distribution");
+        check(
+                "dev.hypha.bench.transfers.TransferSpeed --alone small",
+                "hypha / parallel",
+                "-Dhypha.bench.command=" + archive);
     }
 
     @Test

@@ -17,12 +17,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The archive's manual is right where it lies, and its licences cover all that it ships.
 class ContentTest {
     private static final Set<String> ONLY_IN_CHECKOUT = Set.of("bench", "soak", "trial", "simulate", "lab", "docs");
+
+    /// A link of the manual can name any file of the checkout.
+    @BeforeAll
+    static void dependOnAllFiles() {
+        Checkout.root();
+    }
 
     @Test
     void noLinkIsDead() throws IOException {
@@ -55,7 +62,7 @@ class ContentTest {
                 assertTrue(!ONLY_IN_CHECKOUT.contains(command), page + " has bin/hypha " + command);
             }
         }
-        String spring = Files.readString(HOME.resolve("docs/spring-boot.md"));
+        String spring = Programs.page("docs/spring-boot.md");
         assertTrue(spring.contains("](../integrations/spring-boot-starter/src/shop)"), "the example stays a link");
     }
 

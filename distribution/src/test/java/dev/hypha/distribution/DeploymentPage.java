@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +12,7 @@ import java.util.regex.Pattern;
 record DeploymentPage(String text) {
     static DeploymentPage section(String heading) throws IOException {
         Matcher section = Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "\n(.*?)^##")
-                .matcher(Files.readString(Programs.HOME.resolve("docs/deployment.md")));
+                .matcher(Programs.page("docs/deployment.md"));
         assertTrue(section.find(), "the page has no section " + heading);
         return new DeploymentPage(section.group(1));
     }

@@ -24,16 +24,16 @@ final class MavenBundle {
         copy(Checkout.file("pom.xml"), repository, "hypha-parent", "pom");
         Matcher modules = Pattern.compile("<module>(.*)</module>").matcher(Files.readString(Checkout.file("pom.xml")));
         while (modules.find()) {
-            Path module = Checkout.file(modules.group(1));
-            String artifact = module.getFileName().toString();
+            Path pom = Checkout.file(modules.group(1) + "/pom.xml");
+            String artifact = Path.of(modules.group(1)).getFileName().toString();
             Optional<Path> jar = jars.stream()
                     .filter(each -> each.endsWith(artifact + "-" + VERSION + ".jar"))
                     .findAny();
             if (jar.isPresent()) {
                 copy(jar.get(), repository, artifact, "jar");
             }
-            if (jar.isPresent() || !Files.exists(module.resolve("src"))) {
-                copy(module.resolve("pom.xml"), repository, artifact, "pom");
+            if (jar.isPresent() || !Files.exists(pom.resolveSibling("src"))) {
+                copy(pom, repository, artifact, "pom");
             }
         }
     }

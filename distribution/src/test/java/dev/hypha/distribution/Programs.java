@@ -4,21 +4,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.Trial;
 import dev.hypha.testkit.soak.Soak;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 
 /// Runs other programs, with the built `hypha` on their PATH.
 final class Programs {
-    static final Path HOME = Path.of("target/hypha").toAbsolutePath();
+    /// The archive. Take the pages of its manual from [#page].
+    static final Path HOME = archive();
 
     /// The options of `JvmCommand` for the compiler and the collector.
     static final List<String> LEAN = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=128m");
@@ -26,6 +31,27 @@ final class Programs {
     private Programs() {}
 
     record Result(int exit, String output) {}
+
+    /// Tells the gate that tests of the archive depend on the folders that it ships, but for the manual.
+    private static Path archive() {
+        try {
+            String assembly = Files.readString(Path.of("src/assembly.xml"));
+            Stream<String> shipped = Pattern.compile("<include>(?!docs/|CHANGELOG)(.*?)(/\\*\\*)?</include>")
+                    .matcher(assembly)
+                    .results()
+                    .map(include -> include.group(1));
+            return Checkout.rootFor(
+                            Stream.concat(Stream.of("tools/launcher"), shipped).toArray(String[]::new))
+                    .resolve("distribution/target/hypha");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The text of a page of the archive's manual, such as `docs/tutorial.md`.
+    static String page(String path) throws IOException {
+        return Files.readString(HOME.resolve(Checkout.rootFor().relativize(Checkout.file(path))));
+    }
 
     static ProcessBuilder builder(List<?> words) {
         ProcessBuilder builder =

@@ -35,7 +35,7 @@ class TutorialTest {
     @Test
     void eachStepGivesTheOutputThatItShows() throws Exception {
         Path home = unpackBundle();
-        String page = Files.readString(Programs.HOME.resolve("docs/tutorial.md"));
+        String page = Programs.page("docs/tutorial.md");
         for (String port : List.of(":7100", ":7101", ":7102")) {
             page = page.replace(port, ":" + PortClaims.next());
         }

@@ -57,7 +57,7 @@ class ClassSourcesTest {
         return JvmCommand.ownClassPath().stream()
                 .filter(each -> each.toAbsolutePath()
                         .toString()
-                        .replace(Checkout.root().toString(), "")
+                        .replace(Checkout.rootFor().toString(), "")
                         .matches(pattern))
                 .toList();
     }

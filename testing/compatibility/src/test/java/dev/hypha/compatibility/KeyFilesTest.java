@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /// Generates the files that list keys, and compares them with the committed ones. Only this module has all libraries.
 class KeyFilesTest {
-    private static final Path ROOT = Checkout.root();
 
     @Test
     void theRuntimeKnowsTheKeysOfLibrariesThatAreMissing() throws IOException {
@@ -103,7 +102,7 @@ class KeyFilesTest {
 
     /// The cells of a section's tables of keys without markup, by the key.
     private static Map<String, String[]> rows(String page, String heading) throws IOException {
-        return Files.readAllLines(ROOT.resolve("docs").resolve(page)).stream()
+        return Files.readAllLines(Checkout.file("docs/" + page)).stream()
                 .dropWhile(line -> !line.equals(heading))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("## "))
@@ -120,7 +119,7 @@ class KeyFilesTest {
     private static void assertCommitted(String file, String generated) throws IOException {
         Path fresh = Files.writeString(Path.of("target").resolve(Path.of(file).getFileName()), generated);
         assertTrue(
-                Files.readAllLines(ROOT.resolve(file)).equals(generated.lines().toList()),
+                Files.readAllLines(Checkout.file(file)).equals(generated.lines().toList()),
                 "the keys have changed: cp testing/compatibility/" + fresh + " " + file);
     }
 }

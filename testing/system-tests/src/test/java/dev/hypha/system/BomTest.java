@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /// Whoever imports the BOM finds every artifact in it that a program can use.
 class BomTest {
-    private static final Path ROOT = Checkout.root();
     /// Programs and gates of this build, which nobody depends on.
     private static final Set<String> NOT_FOR_USE = Set.of(
             "build-compiler",
@@ -33,10 +32,10 @@ class BomTest {
 
     @Test
     void listsEveryModuleThatProgramsCanUse() throws IOException {
-        Set<String> modules = all(ROOT.resolve("pom.xml"), "<module>(?!dependencies/)(?:[^<]*/)?([^</]+)</module>");
+        Set<String> modules = all(Checkout.file("pom.xml"), "<module>(?!dependencies/)(?:[^<]*/)?([^</]+)</module>");
         modules.removeAll(NOT_FOR_USE);
         Set<String> listed =
-                all(ROOT.resolve("tools/bom/pom.xml"), "<dependency>(?s:.*?)<artifactId>([^<]+)</artifactId>");
+                all(Checkout.file("tools/bom/pom.xml"), "<dependency>(?s:.*?)<artifactId>([^<]+)</artifactId>");
         assertEquals(modules, listed);
     }
 

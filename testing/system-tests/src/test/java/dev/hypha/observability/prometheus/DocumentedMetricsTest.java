@@ -35,8 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Documents, alerts and dashboards name metrics that there are.
 class DocumentedMetricsTest {
-    private static final Path ROOT = Checkout.root();
-    private static final Path PROMETHEUS = ROOT.resolve("deploy/prometheus");
+    private static final Path PROMETHEUS = Checkout.file("deploy/prometheus");
     private static final String NODE = "hypha.node.name";
     private static final Pattern EXPRESSION = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
@@ -64,7 +63,7 @@ class DocumentedMetricsTest {
     /// The tables are what [HyphaMetrics] and [JvmMetrics] say; a failure shows what to paste.
     @Test
     void theDocumentHasEveryMetric() throws IOException {
-        String document = Files.readString(ROOT.resolve("docs/metrics.md"));
+        String document = Files.readString(Checkout.file("docs/metrics.md"));
         for (String table : List.of(table(HyphaMetrics.all()), table(JvmMetrics.all()))) {
             assertTrue(document.contains(table), () -> "docs/metrics.md lacks this table:\n" + table);
         }
@@ -96,7 +95,7 @@ class DocumentedMetricsTest {
     }
 
     static Stream<Path> dashboards() throws IOException {
-        try (Stream<Path> files = Files.list(ROOT.resolve("deploy/grafana"))) {
+        try (Stream<Path> files = Files.list(Checkout.file("deploy/grafana"))) {
             return files.filter(file -> file.toString().endsWith(".json")).toList().stream();
         }
     }
@@ -141,7 +140,7 @@ class DocumentedMetricsTest {
     void theAlertOnMemoryHasTheExpressionOfItsPanel() throws IOException {
         String rules = Files.readString(PROMETHEUS.resolve("hypha-rules.yml")).replaceAll("\\s+", " ");
         List<String> panels = EXPRESSION
-                .matcher(Files.readString(ROOT.resolve("deploy/grafana/hypha-internals.json")))
+                .matcher(Files.readString(Checkout.file("deploy/grafana/hypha-internals.json")))
                 .results()
                 .map(found -> found.group(1).replace("\\\"", "\""))
                 .filter(asked -> asked.contains("jvm_memory_used_after_last_gc_bytes"))

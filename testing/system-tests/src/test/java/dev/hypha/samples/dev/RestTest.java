@@ -125,7 +125,7 @@ class RestTest {
                         "sh",
                         "-ec",
                         script.replace("127.0.0.1:7100", dev.address().getAuthority()))
-                .directory(Checkout.root().toFile());
+                .directory(Checkout.rootFor("samples/jobs").toFile());
         shell.environment().putAll(Map.of("TOKEN", dev.address().getFragment().replace("token=", ""), "no_proxy", "*"));
 
         List<String> answers = DevProcess.output(shell).lines().toList();

@@ -2,8 +2,10 @@ package dev.hypha.testkit.cluster;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClassesByName;
 
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.BugRecord;
@@ -40,7 +42,8 @@ class BuildGatesTest {
 
     @Test
     void onlyUndeclaredExceptionsOnThreadsOfHyphaFailATest() throws Exception {
-        String output = run(Throwing.class).endsWith(0);
+        ChildJvm tests = run(Throwing.class);
+        String output = tests.endsWith(0);
 
         assertEquals(
                 List.of("anotherThanDeclared", "guarded", "inAChild", "inALoop", "inAnExecutor", "logged", "uncaught"),
@@ -51,6 +54,7 @@ class BuildGatesTest {
                         .toList(),
                 output);
         assertHas(output, "declared() SUCCESSFUL", "onAThreadOfTheTest() SUCCESSFUL");
+        assertTrue(journalOf(tests).contains("bug"));
     }
 
     @Test
@@ -71,16 +75,63 @@ class BuildGatesTest {
         assertHas(checkSkipsWithout("ectd").endsWith(2), "does not know 'ectd'");
     }
 
+    @Test
+    void theJournalHasThePathsOfEachClassAlsoThoseThatAHelperKeeps() throws Exception {
+        Files.createDirectory(folder.resolve(".mvn"));
+
+        assertEquals(
+                List.of(
+                        "used Reading deploy",
+                        "used Reading docs",
+                        "ended Reading 1",
+                        "used ReadingLater docs",
+                        "ended ReadingLater 1"),
+                journalOf(
+                                List.of(Reading.class, ReadingLater.class),
+                                "-Djunit.jupiter.execution.parallel.enabled=false")
+                        .stream()
+                        .filter(line -> line.matches("(used|ended) .*"))
+                        .toList());
+    }
+
+    @Test
+    void noClassBeginsAfterTheDeadlineAndThatIsNoSkip() throws Exception {
+        assertEquals(
+                List.of("planned Skipping ", "late Skipping left for the next run", "ended Skipping 2", "exit"),
+                journalOf(List.of(Skipping.class), "-Dhypha.test.deadline=0", "-Dhypha.test.skips=skips"));
+        assertFalse(Files.exists(folder.resolve("skips")));
+    }
+
+    private List<String> journalOf(List<Class<?>> examples, String... options) throws Exception {
+        ChildJvm tests = run(examples, options);
+        tests.endsWith(0);
+        return journalOf(tests);
+    }
+
+    private List<String> journalOf(ChildJvm ended) throws IOException {
+        return Files.readString(folder.resolve(String.valueOf(ended.process().pid())))
+                .replace(getClass().getName() + "$", "")
+                .replace('\t', ' ')
+                .lines()
+                .toList();
+    }
+
     private ChildJvm checkSkipsWithout(String name) throws IOException {
         return start(new ProcessBuilder("bash", Checkout.file(".ci/skips").toString(), "skips", name));
     }
 
     private ChildJvm run(Class<?> examples, String... options) throws IOException {
-        return start(JvmCommand.of(Runner.class, examples.getName())
+        return run(List.of(examples), options);
+    }
+
+    private ChildJvm run(List<Class<?>> examples, String... options) throws IOException {
+        return start(JvmCommand.of(
+                        Runner.class, examples.stream().map(Class::getName).toArray(String[]::new))
                 .classPath(JvmCommand.ownClassPath().stream()
                         .map(Path::toAbsolutePath)
                         .toList())
                 .options("-Djunit.jupiter.conditions.deactivate=*DisabledCondition", "-Dhypha.test.bugs=")
+                .options("-Dhypha.test.journal=.")
                 .options(options)
                 .builder());
     }
@@ -94,7 +145,7 @@ class BuildGatesTest {
             LauncherFactory.create()
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
-                                    .selectors(selectClass(arguments[0]))
+                                    .selectors(selectClassesByName(arguments))
                                     .build(),
                             new Runner());
         }
@@ -185,6 +236,30 @@ class BuildGatesTest {
         @Test
         void forEver() {
             never.join();
+        }
+    }
+
+    static final class Helper {
+        static final Path MANUAL = Checkout.file("docs");
+
+        private Helper() {}
+    }
+
+    @Disabled(EXAMPLE)
+    static final class Reading {
+        private static final Path OWN = Checkout.file("./deploy/");
+
+        @Test
+        void reads() {
+            assertEquals(OWN.normalize().getParent(), Helper.MANUAL.getParent());
+        }
+    }
+
+    @Disabled(EXAMPLE)
+    static final class ReadingLater {
+        @Test
+        void reads() {
+            assertTrue(Helper.MANUAL.isAbsolute());
         }
     }
 

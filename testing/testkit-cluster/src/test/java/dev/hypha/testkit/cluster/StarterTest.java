@@ -32,8 +32,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 /// versions are today's, and the manual shows its files.
 @Isolated("it reads what a program prints")
 class StarterTest {
-    private static final Path ROOT = Checkout.root();
-    private static final Path STARTER = ROOT.resolve("samples/src/starter");
+    private static final Path STARTER = Checkout.file("samples/src/starter");
     private static final Pattern BLOCK = Pattern.compile("(?s)```(?:xml|java)\n(.*?)```");
 
     @TempDir
@@ -85,7 +84,7 @@ class StarterTest {
 
     @Test
     void itsVersionsAreThoseOfTheBuild() throws IOException {
-        String build = Files.readString(ROOT.resolve("pom.xml"));
+        String build = Files.readString(Checkout.file("pom.xml"));
         String starter = Files.readString(STARTER.resolve("pom.xml"));
         assertEquals(
                 first(build, "<artifactId>hypha-parent</artifactId>\\s*<version>(.*?)<"),
@@ -106,7 +105,7 @@ class StarterTest {
             }
         }
         int shown = 0;
-        for (Path page : List.of(ROOT.resolve("README.md"), ROOT.resolve("docs/setup.md"))) {
+        for (Path page : List.of(Checkout.file("README.md"), Checkout.file("docs/setup.md"))) {
             Matcher blocks = BLOCK.matcher(Files.readString(page));
             while (blocks.find()) {
                 String block = blocks.group(1);

@@ -57,11 +57,15 @@ final class BuildReport {
         LOG.info("{} built  {}/{} {}", clock(), ++built, session.getProjects().size(), module.getArtifactId());
     }
 
-    synchronized void tested(MavenProject module, Instant begun) throws IOException, XmlPullParserException {
+    /// Reports on the tests of a module that have run since a time.
+    ///
+    /// @param isDone false if more of its tests follow
+    synchronized void tested(MavenProject module, Instant begun, boolean isDone)
+            throws IOException, XmlPullParserException {
         Path reports = Path.of(module.getBuild().getDirectory(), "surefire-reports");
         List<TestResult> results = TestResult.read(reports, begun);
         all.addAll(results);
-        tested++;
+        tested += isDone ? 1 : 0;
         if (!results.isEmpty()) {
             LOG.info(
                     "{} tested {}/{} {}: {} tests in {} s",
@@ -82,6 +86,10 @@ final class BuildReport {
                 failed.title(),
                 reports,
                 String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES_MAX), lines.size())));
+    }
+
+    synchronized int testsRun() {
+        return all.size();
     }
 
     synchronized void summarize() {
@@ -130,7 +138,7 @@ final class BuildReport {
                 .filter(TAGS::containsKey)
                 .forEach(tag -> LOG.info("Left out: {}", TAGS.get(tag)));
         if (!session.getUserProperties().containsKey("lint")) {
-            LOG.info("Left out: Error Prone, NullAway and the format check; -Dlint, .ci/changed and .ci/run add them");
+            LOG.info("Left out: Error Prone, NullAway and the format check; -Dlint and .ci/run add them");
         }
     }
 

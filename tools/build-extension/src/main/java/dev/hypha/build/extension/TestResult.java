@@ -24,6 +24,9 @@ import org.codehaus.plexus.util.xml.pull.XmlPullParserException;
 /// @param reason why it has failed or was skipped
 /// @param log what a failed test has printed
 record TestResult(String suite, String name, Outcome outcome, String reason, String log) {
+    /// The reason that `Deadline` of `build-junit` gives. Such tests have not run, and are no skips.
+    private static final String LATE = "left for the next run";
+
     enum Outcome {
         PASSED,
         FAILURE,
@@ -45,6 +48,7 @@ record TestResult(String suite, String name, Outcome outcome, String reason, Str
                 }
             }
         }
+        results.removeIf(it -> it.outcome() == Outcome.SKIPPED && it.reason().equals(LATE));
         return results;
     }
 

@@ -1,21 +1,24 @@
 package dev.hypha.build.extension;
 
 import java.io.File;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import javax.inject.Inject;
 import javax.inject.Named;
 import javax.inject.Singleton;
 import org.apache.maven.AbstractMavenLifecycleParticipant;
+import org.apache.maven.MavenExecutionException;
 import org.apache.maven.execution.AbstractExecutionListener;
 import org.apache.maven.execution.ExecutionEvent;
+import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.execution.ProjectExecutionEvent;
 import org.apache.maven.execution.ProjectExecutionListener;
+import org.apache.maven.lifecycle.LifecycleExecutionException;
 import org.apache.maven.lifecycle.internal.MojoExecutor;
 import org.apache.maven.model.Build;
 import org.apache.maven.plugin.MojoExecution;
@@ -33,6 +36,7 @@ public final class TestsSideBySide extends AbstractMavenLifecycleParticipant imp
 
     private final MojoExecutor executor;
     private final Map<MavenProject, List<MojoExecution>> postponed = new ConcurrentHashMap<>();
+    private volatile TestPlanner planner = new TestPlanner() {};
     private volatile Optional<TestQueue> queue = Optional.empty();
 
     /// Called by Maven.
@@ -42,49 +46,60 @@ public final class TestsSideBySide extends AbstractMavenLifecycleParticipant imp
     }
 
     @Override
-    public void afterProjectsRead(MavenSession session) {
-        if (GOALS.containsAll(session.getGoals())) {
-            BuildReport report = new BuildReport(session);
-            TestQueue tests = new TestQueue(session, executor, report);
-            queue = Optional.of(tests);
-            session.getRequest().setExecutionListener(new AbstractExecutionListener() {
-                @Override
-                public void projectSucceeded(ExecutionEvent event) {
-                    report.built(event.getProject());
-                }
-
-                @Override
-                public void sessionEnded(ExecutionEvent event) {
-                    tests.finish();
-                    report.summarize();
-                }
-            });
+    public void afterProjectsRead(MavenSession session) throws MavenExecutionException {
+        if (!GOALS.containsAll(session.getGoals())) {
+            return;
         }
+        try {
+            Optional<GateOptions> gate = GateOptions.of(session);
+            if (gate.isPresent()) {
+                planner = new Gate(session, gate.get());
+            }
+            BuildReport report = new BuildReport(session);
+            TestQueue tests = new TestQueue(session, executor, report, planner);
+            tests.watchProcessors();
+            queue = Optional.of(tests);
+            session.getRequest().setExecutionListener(listener(tests, report));
+        } catch (IOException e) {
+            throw new MavenExecutionException("the tests cannot be planned: " + e, e);
+        }
+    }
+
+    private ExecutionListener listener(TestQueue tests, BuildReport report) {
+        return new AbstractExecutionListener() {
+            @Override
+            public void projectSucceeded(ExecutionEvent event) {
+                report.built(event.getProject());
+            }
+
+            @Override
+            public void sessionEnded(ExecutionEvent event) {
+                tests.finish();
+                try {
+                    planner.finish(report.testsRun());
+                } catch (IOException e) {
+                    event.getSession().getResult().addException(e);
+                }
+                report.summarize();
+            }
+        };
     }
 
     @Override
     public void beforeProjectLifecycleExecution(ProjectExecutionEvent event) {
         if (queue.isPresent()) {
-            List<MojoExecution> tests = event.getExecutionPlan().stream()
-                    .filter(step -> step.getArtifactId().equals("maven-surefire-plugin"))
-                    .toList();
-            event.getExecutionPlan().removeAll(tests);
-            if (isChosen(event.getSession(), event.getProject())) {
-                postponed.put(event.getProject(), tests);
-            }
+            postponed.put(event.getProject(), Steps.takeTests(event.getExecutionPlan()));
+            planner.beforeBuild(event.getProject(), event.getExecutionPlan());
         }
     }
 
-    /// `.ci/changed` lists the folders of the modules to test, as Maven cannot build those below them without tests.
-    private static boolean isChosen(MavenSession session, MavenProject module) {
-        String chosen = session.getUserProperties().getProperty("hypha.test.modules");
-
-        return chosen == null
-                || Stream.of(chosen.split(",")).anyMatch(module.getBasedir().toPath()::endsWith);
-    }
-
     @Override
-    public void afterProjectExecutionSuccess(ProjectExecutionEvent event) {
+    public void afterProjectExecutionSuccess(ProjectExecutionEvent event) throws LifecycleExecutionException {
+        try {
+            planner.afterBuild(event.getProject());
+        } catch (IOException e) {
+            throw new LifecycleExecutionException(e);
+        }
         queue.ifPresent(it -> it.add(event.getProject(), postponed.getOrDefault(event.getProject(), List.of())));
     }
 

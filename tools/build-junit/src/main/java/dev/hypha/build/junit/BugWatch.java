@@ -53,6 +53,7 @@ public final class BugWatch implements BeforeEachCallback, AfterEachCallback, Af
                 .distinct()
                 .toList();
         if (!bugs.isEmpty()) {
+            JournalWriter.bugReported();
             throw new AssertionError("a thread of Hypha has thrown: "
                     + bugs.stream().limit(SHOWN_MAX).map(Bug::text).collect(Collectors.joining("\n"))
                     + "Mend that, or declare it with @Provokes if a test causes it on purpose. Running: "

@@ -1,7 +1,9 @@
 package dev.hypha.build.junit;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -17,11 +19,15 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /// Admits one JVM with tests that start processes for each processor, among all modules. With more, the nodes of a
-/// test would miss their heartbeats. While no such test runs, `JvmCommand` refuses to start a JVM.
+/// test would miss their heartbeats. But these tests also wait much, so half as many again are admitted at times when
+/// the
+/// processors are idle. While no such test runs, `JvmCommand` refuses to start a JVM.
 public final class ProcessTests implements TestExecutionListener {
     private static final Set<String> TAGS = Set.of("process", "essential", "long");
     private static final String UNTAGGED = "hypha.test.untagged";
     private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final int PAUSES_BETWEEN_LOOKS = 10;
+    private static final double BUSY = 0.85;
 
     private final String lockFile = System.getProperty("hypha.test.slots", "");
     private Optional<FileChannel> slot = Optional.empty();
@@ -70,16 +76,34 @@ public final class ProcessTests implements TestExecutionListener {
         Files.createDirectories(file.resolveSibling(".").normalize());
         FileChannel slots = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         slot = Optional.of(slots);
+        int processors = Runtime.getRuntime().availableProcessors();
         try (FileLock _ = slots.lock(0, 1, false)) {
-            while (true) {
-                for (int each = 1; each <= Runtime.getRuntime().availableProcessors(); each++) {
-                    if (slots.tryLock(each, 1, false) != null) {
-                        return;
-                    }
+            for (int pauses = 0; !tryLock(slots, 1, processors); pauses++) {
+                // The load is that since the last look, so the first look tells nothing.
+                if (pauses % PAUSES_BETWEEN_LOOKS == 0
+                        && hasIdleTime()
+                        && pauses > 0
+                        && tryLock(slots, processors + 1, processors * 3 / 2)) {
+                    return;
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
         }
+    }
+
+    private static boolean tryLock(FileChannel slots, int first, int last) throws IOException {
+        for (int each = first; each <= last; each++) {
+            if (slots.tryLock(each, 1, false) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasIdleTime() {
+        double load =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
+        return load >= 0 && load < BUSY; // it is negative if it is unknown
     }
 
     private synchronized void leave() {

@@ -21,14 +21,17 @@ public final class SkippedTests implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
-            executionSkipped(
-                    test, result.getThrowable().map(Throwable::getMessage).orElse("no reason"));
+            executionSkipped(test, reasonOf(result));
         }
+    }
+
+    static String reasonOf(TestExecutionResult aborted) {
+        return aborted.getThrowable().map(Throwable::getMessage).orElse("no reason");
     }
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        if (file.isEmpty()) {
+        if (file.isEmpty() || reason.equals(Deadline.REASON)) {
             return;
         }
         String name = test.getUniqueIdObject().getSegments().stream()
