@@ -81,7 +81,7 @@ class CiRunTest {
                 """);
 
         assertEquals(List.of(), gate(0, "-Dhypha.gate.seconds=0"));
-        assertHas(summary(), "Left for the next run: the tests of shop");
+        assertHas(summary(), "Left for the next run: the tests of shop", "Compiling alone takes longer");
 
         assertEquals(3, gate(0).size());
         assertHas(summary(), "Tests: 4 ran, 0 remembered");
@@ -99,7 +99,7 @@ class CiRunTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            false | --for soon     | --for needs a time such as 90s, 15m or 1h, got: soon
+            false | --for soon     | --for needs a time such as 15m or 1h, got: soon
             false | --for 1h --all | with --all every check runs
             true  | --for 15m      | with CI=true every check runs
             """)

@@ -212,7 +212,7 @@ class RestTest {
                         "metrics")),
                 filled::toString);
         List<String> examples = Pattern.compile("(?s)```sql\n(.*?)```")
-                .matcher(Files.readString(PAGE.resolveSibling("sql.md")))
+                .matcher(Files.readString(Checkout.file("docs/sql.md")))
                 .results()
                 .limit(1)
                 .flatMap(block -> Stream.of(block.group(1).strip().split(";")))

@@ -55,10 +55,13 @@ final class Gate implements TestPlanner {
 
     @Override
     public void afterBuild(MavenProject module) throws IOException {
+        if (options.isTimeOver()) {
+            summary.builtLate();
+        }
         if (linting.contains(module)) {
             summary.linted();
             String key = keys.ofLint(sourceOf(module), this::signaturesIn);
-            if (key.equals(keys.readAgain().ofLint(sourceOf(module), this::signaturesIn))) {
+            if (key.equals(keys.withEdits().ofLint(sourceOf(module), this::signaturesIn))) {
                 record.passed(key);
             }
         }

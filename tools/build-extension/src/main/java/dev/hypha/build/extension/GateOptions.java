@@ -18,17 +18,25 @@ import org.apache.maven.execution.MavenSession;
 ///
 /// @param cache the folder below which the [GateRecord] lies
 /// @param runsAll whether the record is only written
+/// @param isNarrowed whether options of Maven leave out tests
 /// @param deadline after which no check begins
 /// @param appliesEverywhere tells the reasons of skips that do not depend on the machine
 /// @param settings all that decides a result beside the files of the checkout
 record GateOptions(
-        Path cache, boolean runsAll, Optional<Instant> deadline, Predicate<String> appliesEverywhere, String settings) {
+        Path cache,
+        boolean runsAll,
+        boolean isNarrowed,
+        Optional<Instant> deadline,
+        Predicate<String> appliesEverywhere,
+        String settings) {
     private static final String PREFIX = "hypha.gate.";
 
     /// These differ between clones or commits, and decide no result.
     private static final Set<String> IGNORED =
             Set.of("release.commit", "maven.ext.class.path", "hypha.test.skips", "hypha.test.times");
 
+    private static final List<String> NARROWING =
+            List.of("test", "groups", "excludedGroups", "skipTests", "maven.test.skip");
     private static final List<String> OF_JVM =
             List.of("java.vendor", "java.runtime.version", "os.name", "os.arch", "os.version", "user.name");
     private static final List<String> VARIABLES =
@@ -41,6 +49,7 @@ record GateOptions(
                 .map(cache -> new GateOptions(
                         Path.of(cache),
                         given.containsKey(PREFIX + "all"),
+                        NARROWING.stream().anyMatch(given::containsKey),
                         Optional.ofNullable(given.getProperty(PREFIX + "seconds"))
                                 .map(seconds ->
                                         session.getStartTime().toInstant().plusSeconds(Long.parseLong(seconds))),

@@ -16,6 +16,7 @@ final class GateSummary {
     private int linted;
     private int lintsRemembered;
     private int testsRemembered;
+    private boolean isBuiltLate;
 
     synchronized void linted() {
         linted++;
@@ -29,6 +30,11 @@ final class GateSummary {
         testsRemembered += tests;
     }
 
+    /// Notes that the time was over before a module was built.
+    synchronized void builtLate() {
+        isBuiltLate = true;
+    }
+
     /// Notes a check for which the time has not sufficed.
     synchronized void left(SourceModule module, String what) {
         left.computeIfAbsent(what, unused -> new TreeSet<>()).add(module.folder());
@@ -38,6 +44,10 @@ final class GateSummary {
         List<String> lines = new ArrayList<>();
         left.forEach(
                 (what, modules) -> lines.add("Left for the next run: " + what + " of " + String.join(", ", modules)));
+        if (isBuiltLate && linted == 0 && !left.isEmpty()) {
+            lines.add(
+                    "Compiling alone takes longer than --for allows, so such runs will not finish; give it more time.");
+        }
         lines.add("Lint: " + linted + " modules ran, " + lintsRemembered + " remembered");
         lines.add("Tests: " + testsRun + " ran, " + testsRemembered + " remembered");
         Files.write(file, lines);

@@ -52,7 +52,7 @@ final class GatedTests {
             prepare(step, classes, Set.of());
             surefire.run(step);
             Journal journal = Journal.read(journals);
-            add(journal, passed, keys.readAgain());
+            add(journal, passed, keys.withEdits());
             ranFirst.put(step.getExecutionId(), journal.classes(entry -> entry.hasEnded() || entry.hasFailed()));
         }
     }
@@ -62,10 +62,11 @@ final class GatedTests {
         for (MojoExecution step : steps) {
             hasPassed &= runRest(step, surefire);
         }
-        if (!hasLeftAny) {
-            new FailedClasses(record, module).write(failed); // without those that are deleted or renamed
+        if (hasLeftAny || options.isNarrowed()) {
+            return;
         }
-        if (hasPassed && !hasLeftAny && failed.isEmpty()) {
+        new FailedClasses(record, module).write(failed); // without those that are deleted or renamed
+        if (hasPassed && failed.isEmpty()) {
             record.passed(keys.ofOwnCode(module));
         }
     }
@@ -88,7 +89,7 @@ final class GatedTests {
 
         prepare(step, Set.of(), done);
         boolean hasPassed = surefire.run(step);
-        Keys now = keys.readAgain();
+        Keys now = keys.withEdits();
         Journal journal = Journal.read(journals);
         add(journal, passed, now);
         if (hasPassed && journal.isComplete()) {

@@ -31,9 +31,9 @@ final class Keys {
         this.settings = settings;
     }
 
-    /// The keys for the files as they are now.
-    Keys readAgain() throws IOException {
-        return new Keys(tree.readAgain(), modules, settings);
+    /// The same keys, except that those differ whose files were written since.
+    Keys withEdits() throws IOException {
+        return new Keys(tree.withEdits(), modules, settings);
     }
 
     /// That of the tests of a module, without the paths that single classes use.

@@ -53,7 +53,7 @@ final class PassedClasses {
     /// Records how classes have ended. One whose inputs were edited during the build may have seen either state, and so
     /// counts for none.
     ///
-    /// @param now the keys at the end of the tests
+    /// @param now the keys with the edits up to the end of the tests
     /// @param appliesEverywhere tells the reasons of skips that do not depend on the machine
     void add(Journal journal, Keys now, Predicate<String> appliesEverywhere) {
         boolean isUnchanged = now.ofTests(module, execution).equals(key);

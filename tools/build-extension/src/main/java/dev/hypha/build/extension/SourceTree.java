@@ -3,12 +3,9 @@ package dev.hypha.build.extension;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,12 +18,20 @@ final class SourceTree {
 
     private static final Set<String> SKIPPED = Set.of("target", "node_modules", ".git", ".cifuzz-corpus");
 
-    private record Content(long size, FileTime modified, String hash) {}
+    /// A larger file is a dump or a set of data, and counts by its size and time.
+    private static final long READ_BYTES_MAX = 100 << 20;
+
+    private record Content(String sizeAndTime, String hash) {}
+
+    /// Finds the hash of a file.
+    private interface Hashing {
+        String of(Path file, String path, String sizeAndTime);
+    }
 
     private final Path root;
     private final NavigableMap<String, Content> files = new TreeMap<>();
 
-    private SourceTree(Path root, Map<String, Content> known) throws IOException {
+    private SourceTree(Path root, Hashing hashing) throws IOException {
         this.root = root;
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
             @Override
@@ -35,49 +40,50 @@ final class SourceTree {
             }
 
             @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                 if (!isSkipped(file) && !attributes.isOther()) {
-                    add(file, attributes, known);
+                    String path = root.relativize(file).toString().replace('\\', '/');
+                    String sizeAndTime = attributes.size() + " " + attributes.lastModifiedTime();
+                    files.put(path, new Content(sizeAndTime, hashing.of(file, path, sizeAndTime)));
                 }
                 return FileVisitResult.CONTINUE;
             }
 
+            // What is deleted meanwhile, or closed to this user, is no input of a test.
             @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
+            public FileVisitResult visitFileFailed(Path file, IOException e) {
+                return FileVisitResult.CONTINUE;
             }
         });
     }
 
     static SourceTree read(Path root) throws IOException {
-        return new SourceTree(root.toRealPath(), Map.of());
+        return new SourceTree(root.toRealPath(), (file, path, sizeAndTime) -> contentOf(file, sizeAndTime));
     }
 
-    /// The files as they are now. Only those with another size or time are read again.
-    SourceTree readAgain() throws IOException {
-        return new SourceTree(root, files);
+    /// The same tree, in which each file that was written since has another hash. That holds also if it has its old
+    /// content again, because a test may have read it in between.
+    SourceTree withEdits() throws IOException {
+        return new SourceTree(root, (file, path, sizeAndTime) -> {
+            Content before = files.get(path);
+            return before != null && before.sizeAndTime().equals(sizeAndTime) ? before.hash() : "edited";
+        });
     }
 
     private boolean isSkipped(Path path) {
         return !path.equals(root) && SKIPPED.contains(String.valueOf(path.getFileName()));
     }
 
-    private void add(Path file, BasicFileAttributes attributes, Map<String, Content> known) throws IOException {
-        String path = root.relativize(file).toString().replace('\\', '/');
-        Content before = known.get(path);
-        if (before != null
-                && before.size() == attributes.size()
-                && before.modified().equals(attributes.lastModifiedTime())) {
-            files.put(path, before);
-            return;
-        }
+    private static String contentOf(Path file, String sizeAndTime) {
         try {
-            Hash hash = attributes.isSymbolicLink()
-                    ? new Hash().add(Files.readSymbolicLink(file).toString())
-                    : new Hash().add(Files.readAllBytes(file)).add(String.valueOf(Files.isExecutable(file)));
-            files.put(path, new Content(attributes.size(), attributes.lastModifiedTime(), hash.hex()));
-        } catch (NoSuchFileException e) {
-            // An editor has deleted its temporary file meanwhile.
+            if (Files.isSymbolicLink(file)) {
+                return Files.readSymbolicLink(file).toString();
+            }
+            return Files.size(file) > READ_BYTES_MAX
+                    ? sizeAndTime
+                    : new Hash().add(Files.readAllBytes(file)).hex() + Files.isExecutable(file);
+        } catch (IOException e) {
+            return "unreadable";
         }
     }
 

@@ -69,8 +69,12 @@ final class TestQueue {
         return module.getArtifactId();
     }
 
-    /// Lets further modules begin from now on, when the processors have time.
+    /// Lets further modules begin from now on, when the processors have time. A build with one or two threads, as that
+    /// of the trial, wants the machine quiet and gets no more.
     void watchProcessors() {
+        if (threads <= 2) {
+            return;
+        }
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         timer.schedule(
                 new TimerTask() {

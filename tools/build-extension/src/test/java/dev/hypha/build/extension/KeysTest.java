@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -76,14 +78,35 @@ class KeysTest {
     void anEditChangesTheKeysOfWhatDependsOnIt(String file, String keys) throws IOException {
         Checkouts.edit(root, file);
 
-        assertEquals(keys, changedIn(before.readAgain()));
+        assertEquals(keys, changedIn(Checkouts.keys(root)));
+    }
+
+    @Test
+    void anEditThatIsUndoneCountsOnlyForTheRunningBuild() throws IOException {
+        assertEquals("", changedIn(before.withEdits()));
+
+        Files.setLastModifiedTime(root.resolve("docs/guide.md"), FileTime.fromMillis(0));
+
+        assertEquals("all docs", changedIn(before.withEdits()));
+        assertEquals("", changedIn(Checkouts.keys(root)));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS) // which would fill the file
+    void aHeapDumpIsNotRead() throws IOException {
+        try (RandomAccessFile dump =
+                new RandomAccessFile(root.resolve("java.hprof").toFile(), "rw")) {
+            dump.setLength(3L << 30);
+        }
+
+        assertEquals("all", changedIn(Checkouts.keys(root)));
     }
 
     @Test
     void aRenamedFileIsAChange() throws IOException {
         Files.move(root.resolve("docs/guide.md"), root.resolve("docs/manual.md"));
 
-        assertEquals("all docs", changedIn(before.readAgain()));
+        assertEquals("all docs", changedIn(Checkouts.keys(root)));
     }
 
     @Test

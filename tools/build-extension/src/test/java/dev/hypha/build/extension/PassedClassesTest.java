@@ -50,11 +50,11 @@ class PassedClassesTest {
                             .map(line -> line.replace(' ', '\t'))
                             .toList());
         }
-        with(keys).add(Journal.read(folder), keys.readAgain(), "everywhere"::equals);
+        with(keys).add(Journal.read(folder), keys.withEdits(), "everywhere"::equals);
     }
 
     private Map<String, Integer> remembered() throws IOException {
-        return with(keys.readAgain()).remembered();
+        return with(Checkouts.keys(root)).remembered();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.hypha.build.junit;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -100,7 +101,11 @@ public final class ProcessTests implements TestExecutionListener {
         return false;
     }
 
+    /// The scenarios of a trial need that time for their bursts.
     private static boolean hasIdleTime() {
+        if (System.getProperty(Trial.PROPERTY) != null) {
+            return false;
+        }
         double load =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
         return load >= 0 && load < BUSY; // it is negative if it is unknown
