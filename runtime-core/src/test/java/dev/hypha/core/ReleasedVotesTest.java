@@ -19,8 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A worker uses the flag STRANGER of VOTE as one of a release does: to make itself known to a worker that it dials,
-/// and
-/// in a vote about a worker that has not done so.
+/// and in a vote about a worker that has not done so.
 ///
 /// The frames come from a running node, because the compiler would copy today's constants into the writer.
 @Timeout(120)
@@ -37,8 +36,7 @@ class ReleasedVotesTest extends ChannelProtocolFixture {
     }
 
     /// The node's frames: when it dials the peer, and when it is asked about the peer before and after that has sent
-    /// the
-    /// same frame.
+    /// the same frame.
     private List<String> votes() throws InterruptedException {
         network.features = Features.VOTES | STRANGERS;
         peer.accept();

@@ -57,8 +57,7 @@ public final class ReusingJavac extends JavacCompiler {
     }
 
     /// Maven asks for a table of names that avoids a leak of old JDKs. It decodes a name each time that Error Prone
-    /// looks
-    /// at one.
+    /// looks at one.
     private static boolean isUseful(Object option) {
         return !option.toString().startsWith("-XDuseUnsharedTable");
     }

@@ -6,8 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The part of the [GateRecord] that lists the classes of a module which have failed when they last ran. No edit
-/// changes
-/// its key.
+/// changes its key.
 final class FailedClasses {
     private final GateRecord record;
     private final String key;

@@ -21,8 +21,7 @@ import org.junit.platform.launcher.TestPlan;
 
 /// Admits one JVM with tests that start processes for each processor, among all modules. With more, the nodes of a
 /// test would miss their heartbeats. But these tests also wait much, so half as many again are admitted at times when
-/// the
-/// processors are idle. While no such test runs, `JvmCommand` refuses to start a JVM.
+/// the processors are idle. While no such test runs, `JvmCommand` refuses to start a JVM.
 public final class ProcessTests implements TestExecutionListener {
     private static final Set<String> TAGS = Set.of("process", "essential", "long");
     private static final String UNTAGGED = "hypha.test.untagged";

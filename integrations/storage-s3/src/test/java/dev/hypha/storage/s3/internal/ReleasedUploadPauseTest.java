@@ -67,8 +67,7 @@ class ReleasedUploadPauseTest {
     }
 
     /// Writes a job that the fourth release has begun, and a later one has continued. Only its stored rule tells it
-    /// from
-    /// a new job.
+    /// from a new job.
     static final class Continued {
         private Continued() {}
 
