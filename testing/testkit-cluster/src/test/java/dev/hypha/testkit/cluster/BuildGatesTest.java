@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -270,9 +272,10 @@ class BuildGatesTest {
             abort("needs etcd");
         }
 
-        @Test
-        void thatDoesNotApply() {
-            abort("the store is not durable");
+        @ParameterizedTest
+        @ValueSource(strings = "the store is not durable")
+        void thatDoesNotApply(String reason) {
+            abort(reason);
         }
     }
 }

@@ -38,10 +38,18 @@ final class Gate implements TestPlanner {
     }
 
     @Override
-    public void beforeBuild(MavenProject module, List<MojoExecution> plan) {
-        if (!lints) {
-            return;
+    public void beforeBuild(MavenProject module, List<MojoExecution> plan) throws IOException {
+        if (lints) {
+            planLint(module, plan);
         }
+        if (linting.contains(module) || options.runsAll()) {
+            classesOf(module).delete(); // else they would not be compiled again, and so escape the lint
+        } else {
+            classesOf(module).deleteUnlessMarkedWith(keys.ofClasses(sourceOf(module)));
+        }
+    }
+
+    private void planLint(MavenProject module, List<MojoExecution> plan) {
         if (!options.runsAll() && record.hasPassed(keys.ofLint(sourceOf(module), this::signaturesIn))) {
             summary.lintRemembered();
             Steps.removeLint(plan);
@@ -58,13 +66,20 @@ final class Gate implements TestPlanner {
         if (options.isTimeOver()) {
             summary.builtLate();
         }
+        SourceModule source = sourceOf(module);
         if (linting.contains(module)) {
             summary.linted();
-            String key = keys.ofLint(sourceOf(module), this::signaturesIn);
-            if (key.equals(keys.withEdits().ofLint(sourceOf(module), this::signaturesIn))) {
-                record.passed(key);
+        }
+        if (keys.withEdits().ofClasses(source).equals(keys.ofClasses(source))) {
+            classesOf(module).markWith(keys.ofClasses(source));
+            if (linting.contains(module)) {
+                record.passed(keys.ofLint(source, this::signaturesIn));
             }
         }
+    }
+
+    private static CompiledClasses classesOf(MavenProject module) {
+        return new CompiledClasses(Path.of(module.getBuild().getDirectory()));
     }
 
     private String signaturesIn(String classes) {

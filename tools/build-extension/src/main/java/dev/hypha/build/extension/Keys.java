@@ -46,6 +46,11 @@ final class Keys {
         return hash.hex();
     }
 
+    /// That of all from which the classes of a module are compiled, with those of its tests.
+    String ofClasses(SourceModule module) {
+        return ofTests(module, "");
+    }
+
     /// That of the lint of a module.
     ///
     /// @param signatures gives the [Signatures] in a folder of classes

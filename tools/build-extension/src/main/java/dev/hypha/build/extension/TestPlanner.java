@@ -22,7 +22,7 @@ interface TestPlanner {
     }
 
     /// Changes the steps of a module before it is built.
-    default void beforeBuild(MavenProject module, List<MojoExecution> plan) {}
+    default void beforeBuild(MavenProject module, List<MojoExecution> plan) throws IOException {}
 
     /// Learns that a module is built.
     default void afterBuild(MavenProject module) throws IOException {}

@@ -47,11 +47,16 @@ public final class TestsSideBySide extends AbstractMavenLifecycleParticipant imp
 
     @Override
     public void afterProjectsRead(MavenSession session) throws MavenExecutionException {
+        Optional<GateOptions> gate = GateOptions.of(session);
         if (!GOALS.containsAll(session.getGoals())) {
+            if (gate.isPresent()) {
+                throw new MavenExecutionException(
+                        ".ci/run takes no further goals; run ./mvnw for " + session.getGoals(),
+                        session.getRequest().getPom());
+            }
             return;
         }
         try {
-            Optional<GateOptions> gate = GateOptions.of(session);
             if (gate.isPresent()) {
                 planner = new Gate(session, gate.get());
             }
@@ -86,10 +91,14 @@ public final class TestsSideBySide extends AbstractMavenLifecycleParticipant imp
     }
 
     @Override
-    public void beforeProjectLifecycleExecution(ProjectExecutionEvent event) {
+    public void beforeProjectLifecycleExecution(ProjectExecutionEvent event) throws LifecycleExecutionException {
         if (queue.isPresent()) {
             postponed.put(event.getProject(), Steps.takeTests(event.getExecutionPlan()));
-            planner.beforeBuild(event.getProject(), event.getExecutionPlan());
+            try {
+                planner.beforeBuild(event.getProject(), event.getExecutionPlan());
+            } catch (IOException e) {
+                throw new LifecycleExecutionException(e);
+            }
         }
     }
 

@@ -71,11 +71,12 @@ public final class JournalWriter implements TestExecutionListener {
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
         write(reason.equals(Deadline.REASON) ? "late" : "skipped", test, reason);
-        ended(
-                test,
-                Objects.requireNonNull(plan).getDescendants(test).stream()
-                        .filter(TestIdentifier::isTest)
-                        .count());
+        // As in Surefire's reports, a parameterized test that is skipped counts once.
+        TestPlan all = Objects.requireNonNull(plan);
+        long within = all.getDescendants(test).stream()
+                .filter(each -> all.getChildren(each).isEmpty())
+                .count();
+        ended(test, Math.max(1, within));
     }
 
     @Override
@@ -85,11 +86,11 @@ public final class JournalWriter implements TestExecutionListener {
             case ABORTED -> write("skipped", test, SkippedTests.reasonOf(result));
             case SUCCESSFUL -> {}
         }
-        ended(test, 0);
+        ended(test, test.isTest() ? 1 : 0);
     }
 
-    private void ended(TestIdentifier test, long skippedWithin) {
-        long count = tests.merge(classOf(test), skippedWithin + (test.isTest() ? 1 : 0), Long::sum);
+    private void ended(TestIdentifier test, long more) {
+        long count = tests.merge(classOf(test), more, Long::sum);
         if (TopClass.is(test.getUniqueIdObject())) {
             PATHS.ended(classOf(test)).forEach(path -> write("used", test, path));
             write("ended", test, String.valueOf(count));
