@@ -50,7 +50,8 @@ final class Programs {
 
     /// The text of a page of the archive's manual, such as `docs/tutorial.md`.
     static String page(String path) throws IOException {
-        return Files.readString(HOME.resolve(Checkout.rootFor().relativize(Checkout.file(path))));
+        Checkout.file(path); // tells the gate that the test depends on the page's source
+        return Files.readString(HOME.resolve(path));
     }
 
     static ProcessBuilder builder(List<?> words) {
