@@ -379,9 +379,8 @@ final class ConfigReader {
 
     /// Returns what is wrong with a value whose beginning is valid.
     private static String reason(IllegalArgumentException e) {
-        String message = String.valueOf(e.getMessage());
-        if (e instanceof DiscoverySpecException) {
-            return message.contains("starts with none of") ? "" : ": " + message;
+        if (e instanceof DiscoverySpecException spec) {
+            return spec.namesWay() ? ": " + spec.getMessage() : "";
         }
         return e.getCause() instanceof IllegalArgumentException cause ? ": " + cause.getMessage() : "";
     }

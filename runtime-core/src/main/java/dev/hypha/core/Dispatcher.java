@@ -10,6 +10,7 @@ import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.caller.WaitReason;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.support.TimeLimit;
+import dev.hypha.spi.internal.RuntimeClosed;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,7 @@ final class Dispatcher {
     /// Throws if the calling thread may spawn no call any more. Running calls still may while the node drains.
     void checkSpawn() {
         if (node.status().isClosed() || (node.status().isRetired() && Execution.currentOrNull() == null)) {
-            throw new IllegalStateException("HYP-RUN-001 the runtime of node " + node.id() + " is closed");
+            throw RuntimeClosed.refusalOf(node.id());
         }
     }
 

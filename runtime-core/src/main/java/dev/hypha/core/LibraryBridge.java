@@ -16,6 +16,7 @@ import dev.hypha.security.SecurityProvider;
 import dev.hypha.security.internal.rights.Gate;
 import dev.hypha.security.internal.rights.Owner;
 import dev.hypha.spi.ServiceMetrics;
+import dev.hypha.spi.internal.RuntimeClosed;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
 import java.util.List;
@@ -134,8 +135,7 @@ final class LibraryBridge implements NodeBridge {
 
     private <R> JoinHandle<R> start(Owner owner, Call<R> call, boolean detached) {
         if (parts.base().status().isClosed()) {
-            throw new IllegalStateException(
-                    "HYP-RUN-001 the runtime of node " + parts.base().id() + " is closed");
+            throw RuntimeClosed.refusalOf(parts.base().id());
         }
         SpawnedCall<R> spawned = new SpawnedCall<>(
                 call, parts.dispatcher(), parts.dispatcher().open().nextNumber(), null, detached);

@@ -27,6 +27,7 @@ import dev.hypha.security.Identity;
 import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.internal.DataFiles;
+import dev.hypha.spi.internal.RuntimeClosed;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.FrameHandler;
@@ -311,7 +312,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     @Override
     public ExecutorService executor() {
         if (base.status().isRetired() || base.status().isClosed()) {
-            throw new IllegalStateException("HYP-RUN-001 the runtime of node " + id() + " is closed");
+            throw RuntimeClosed.refusalOf(id());
         }
         executors.removeIf(ExecutorService::isTerminated);
         ThreadFactory threads = Thread.ofVirtual().name("hypha-closure-", 0).factory();

@@ -13,6 +13,7 @@ import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.spi.WireException;
+import dev.hypha.spi.internal.RuntimeClosed;
 import dev.hypha.spi.internal.Services;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.Features;
@@ -119,11 +120,10 @@ public final class NodeServices {
     /// @throws IllegalStateException if its artifact is missing, or the node is closed
     public NodeService get(String name) {
         return find(name.hashCode())
-                .orElseThrow(() -> new IllegalStateException(
-                        node.status().isClosed()
-                                ? "HYP-RUN-001 the runtime of node " + node.id() + " is closed"
-                                : "HYP-CONF-004 the configuration has a section '" + name
-                                        + "', but its artifact is not on the class path; add dev.hypha:" + name));
+                .orElseThrow(() -> node.status().isClosed()
+                        ? RuntimeClosed.refusalOf(node.id())
+                        : new IllegalStateException("HYP-CONF-004 the configuration has a section '" + name
+                                + "', but its artifact is not on the class path; add dev.hypha:" + name));
     }
 
     /// Returns a service if its artifact is there, and starts it if necessary.

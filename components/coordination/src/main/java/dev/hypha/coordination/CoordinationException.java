@@ -1,5 +1,7 @@
 package dev.hypha.coordination;
 
+import dev.hypha.spi.internal.RuntimeClosed;
+
 /// An operation of [Coordination] has failed. Its [#kind] says whether it may have taken effect.
 public final class CoordinationException extends RuntimeException {
     private final Kind kind;
@@ -44,6 +46,9 @@ public final class CoordinationException extends RuntimeException {
     public CoordinationException(Kind kind, String message) {
         super(kind.code() + " " + message);
         this.kind = kind;
+        if (kind == Kind.CLOSED) {
+            initCause(new RuntimeClosed());
+        }
     }
 
     /// The reason for the failure.

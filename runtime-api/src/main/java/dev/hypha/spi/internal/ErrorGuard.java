@@ -128,8 +128,7 @@ public final class ErrorGuard {
     /// Whether a runtime has refused a call because its node drains or is closed. That is no failure of background
     /// work: a node refuses its calls from the start of the drain, and stops the work only at the end.
     public static boolean isRuntimeClosed(Throwable thrown) {
-        return thrown instanceof RuntimeException
-                && String.valueOf(thrown.getMessage()).startsWith("HYP-RUN-001");
+        return thrown.getCause() instanceof RuntimeClosed;
     }
 
     /// Records a failure, and returns whether errors have come for too long.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.NodeId;
 import dev.hypha.testkit.internal.Provokes;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -53,7 +54,7 @@ class BackgroundLoopTest {
     /// The build fails this test if the loop or the guard reports the exception.
     @Test
     void aNodeThatDrainsIsNoFailure() throws InterruptedException {
-        var refusal = new IllegalStateException("HYP-RUN-001 the runtime of node a is closed");
+        var refusal = RuntimeClosed.refusalOf(new NodeId("a"));
 
         new ErrorGuard("the work").failed(refusal);
         new BackgroundLoop("reporter", () -> {

@@ -3,10 +3,7 @@ package dev.hypha.checkpoint.spi;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.spi.internal.Durations;
-import dev.hypha.spi.internal.SecretFiles;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Path;
+import dev.hypha.spi.internal.PasswordOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -83,36 +80,7 @@ public final class StoreOptions {
     ///
     /// @return the password, or empty if neither is given
     public Optional<String> password() {
-        Optional<String> file = text(PASSWORD_FILE);
-        Optional<String> variable = text(PASSWORD_VARIABLE);
-        if (file.isPresent() && variable.isPresent()) {
-            throw wrong(PASSWORD_FILE, "and " + PASSWORD_VARIABLE + " are both given; give one");
-        }
-        return file.map(this::firstLine).or(() -> variable.map(this::fromEnvironment));
-    }
-
-    private String firstLine(String file) {
-        try {
-            return SecretFiles.password(Path.of(file))
-                    .orElseThrow(
-                            () -> wrong(PASSWORD_FILE, "names the file '" + file + "', whose first line is empty"));
-        } catch (CharacterCodingException e) {
-            throw wrong(
-                    PASSWORD_FILE,
-                    "names the file '" + file + "', which is no text in UTF-8, UTF-16 or UTF-32; save it as UTF-8");
-        } catch (IOException e) {
-            throw wrong(
-                    PASSWORD_FILE,
-                    "names the file '" + file + "', which cannot be read ("
-                            + e.getClass().getSimpleName() + ")");
-        }
-    }
-
-    private String fromEnvironment(String variable) {
-        return Optional.ofNullable(System.getenv(variable))
-                .filter(value -> !value.isEmpty())
-                .orElseThrow(() -> wrong(
-                        PASSWORD_VARIABLE, "names the environment variable '" + variable + "', which is not set"));
+        return new PasswordOptions(text(PASSWORD_FILE), text(PASSWORD_VARIABLE), this::wrong).read();
     }
 
     /// Creates the exception for an option with an invalid value.

@@ -1,8 +1,8 @@
 package dev.hypha.stream.jdbc;
 
-import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.jdbc.internal.PostgresSettings;
 import dev.hypha.checkpoint.spi.StoreOptions;
+import dev.hypha.spi.internal.PasswordOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -91,13 +91,12 @@ public final class PostgresDatabase {
     }
 
     private Optional<String> password() {
-        try {
-            return new StoreOptions("postgresql", login).password();
-        } catch (CheckpointException e) {
-            throw SqlFailures.fatal(String.valueOf(e.getMessage())
-                            .replaceFirst("^.*?(the option \\S+ of the) checkpoint store", "$1 sink")
-                    + "; provide it on every node");
-        }
+        return new PasswordOptions(
+                        Optional.ofNullable(login.get(PasswordOptions.FILE)).map(String::strip),
+                        Optional.ofNullable(login.get(PasswordOptions.VARIABLE)).map(String::strip),
+                        (option, how) -> SqlFailures.fatal("the option " + option + " of the sink 'postgresql' " + how
+                                + "; provide it on every node"))
+                .read();
     }
 
     @Override

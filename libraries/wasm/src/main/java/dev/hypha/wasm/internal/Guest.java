@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -102,8 +103,12 @@ final class Guest {
         Optional<String> error = extism.error();
         byte[] output = streams.resultOr(extism.end());
         if (code != 0 || error.isPresent()) {
-            throw new WasmException("HYP-WASM-002 " + export + " of " + checked.name() + " has failed with the code "
-                    + code + fuelText() + ": " + error.or(this::printedErrors).orElse("it gives no reason"));
+            String reason = error.or(this::printedErrors).orElse("it gives no reason");
+            throw new WasmException(
+                    "HYP-WASM-002 " + export + " of " + checked.name() + " has failed with the code " + code
+                            + fuelText() + ": " + reason,
+                    usedFuel(),
+                    Optional.of(reason));
         }
         return new Metered<>(output, meter.used());
     }
@@ -225,12 +230,15 @@ final class Guest {
             case StackOverflowError _ -> Interpreter.tooDeep();
             default -> Stop.trap("has trapped: " + printable(String.valueOf(root.getMessage())) + memoryText());
         };
-        return new WasmException(stop.code + " " + export + " of " + checked.name() + " " + stop.getMessage()
-                + extism.error()
-                        .or(this::printedErrors)
-                        .map(text -> "; it has reported: " + text)
-                        .orElse("")
-                + stackText(root) + fuelText());
+        return new WasmException(
+                stop.code + " " + export + " of " + checked.name() + " " + stop.getMessage()
+                        + extism.error()
+                                .or(this::printedErrors)
+                                .map(text -> "; it has reported: " + text)
+                                .orElse("")
+                        + stackText(root) + fuelText(),
+                usedFuel(),
+                Optional.empty());
     }
 
     /// A guest that gets no more memory mostly traps.
@@ -240,6 +248,10 @@ final class Guest {
         return used * 2 < checked.limits().memoryBytes()
                 ? ""
                 : "; it has " + used + " of at most " + checked.limits().memoryBytes() + " bytes of --memory";
+    }
+
+    private OptionalLong usedFuel() {
+        return checked.limits().isMetered() ? OptionalLong.of(meter.used()) : OptionalLong.empty();
     }
 
     private String fuelText() {

@@ -4,6 +4,7 @@ import dev.hypha.core.internal.children.Places.Place;
 import dev.hypha.core.internal.children.Places.State;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.spi.internal.RuntimeClosed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -184,7 +185,8 @@ public final class ChildPool<C extends ChildProcess> implements AutoCloseable {
 
     private synchronized void requireOpen() {
         if (closed) {
-            throw new RejectedExecutionException("HYP-RUN-001 the runtime is closed, and starts no more processes");
+            throw new RejectedExecutionException(
+                    RuntimeClosed.CODE + " the runtime is closed, and starts no more processes", new RuntimeClosed());
         }
     }
 

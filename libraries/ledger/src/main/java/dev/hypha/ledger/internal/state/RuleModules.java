@@ -22,8 +22,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The WebAssembly modules of rules: stores them in pieces, and runs them.
@@ -34,7 +32,6 @@ public final class RuleModules {
     private static final String UPLOAD = "upload/";
     private static final String EXPORT = "check";
     private static final String READ = "register";
-    private static final Pattern FUEL = Pattern.compile("\\(fuel (\\d+)\\)");
 
     private final RegisterStore registers;
     private final Budgets budgets;
@@ -156,7 +153,7 @@ public final class RuleModules {
                     .call(EXPORT, input.getBytes(UTF_8), (_, _) -> {})
                     .fuel());
         } catch (WasmException e) {
-            throw refusal(rule, String.valueOf(e.getMessage()));
+            throw refusal(rule, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException("the member stops while a rule runs");
@@ -164,23 +161,18 @@ public final class RuleModules {
     }
 
     /// Only the rule's own words and its fuel are the same on all machines; the text of a trap is the JVM's.
-    private Refusal refusal(SpaceRules.Rule rule, String message) {
-        boolean decided = message.startsWith("HYP-WASM-002 " + EXPORT + " of rule has failed");
-        List<MatchResult> figures = FUEL.matcher(message).results().toList();
-        MatchResult figure = decided ? figures.getFirst() : figures.getLast();
-        long fuel = Long.parseLong(figure.group(1));
+    private Refusal refusal(SpaceRules.Rule rule, WasmException failure) {
+        long fuel = failure.fuel().orElseThrow(() -> failure);
         budgets.spend(fuel);
         String subject = "HYP-LEDGER-004 the rule of '" + space + "'";
-        if (decided) {
+        if (failure.reason().isPresent()) {
             return Refusal.of(
-                    subject + " refuses"
-                            + new String(message.substring(figure.end()).getBytes(UTF_8), UTF_8),
-                    "");
+                    subject + " refuses: " + new String(failure.reason().get().getBytes(UTF_8), UTF_8), "");
         }
         return fuel == rule.fuel()
                 ? Refusal.of(
                         subject + " has used all its fuel of " + fuel, "write less at once, or propose another rule")
-                : Refusal.of(subject + " has failed at fuel " + fuel, message);
+                : Refusal.of(subject + " has failed at fuel " + fuel, String.valueOf(failure.getMessage()));
     }
 
     void close() {

@@ -168,7 +168,7 @@ final class ClusterWorkerGroup implements WorkerGroup {
             }
         });
         watch(into, () -> {
-            throw new ExecutionFailure(
+            throw ExecutionFailure.reported(
                     ExecutionFailure.Cause.LOST,
                     "the worker on " + node + " has ended"
                             + (remote.call.outcome() instanceof Outcome.Failed<?> failed

@@ -36,7 +36,7 @@ public final class Replies {
                 }
                 case WorkerLoop.Finished(int worker, Report report) -> reports.put(worker, report);
                 case WorkerLoop.Failed(ExecutionFailure.Cause why, String message) ->
-                    throw new ExecutionFailure(why, message);
+                    throw ExecutionFailure.reported(why, message);
             }
         }
         List<Report> all = List.copyOf(reports.values());

@@ -8,6 +8,7 @@ import dev.hypha.stream.StreamException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +31,22 @@ public final class ExecutionFailure extends RuntimeException {
 
     private final Cause why;
 
+    private final boolean isOfStore;
+
     public ExecutionFailure(Cause why, String message) {
+        this(why, message, false);
+    }
+
+    private ExecutionFailure(Cause why, String message, boolean isOfStore) {
         super(JobJournal.cut(message), null, false, false);
         this.why = why;
+        this.isOfStore = isOfStore;
+    }
+
+    /// The failure that a worker has sent. Released nodes would not know a further [Cause], so only the code in its
+    /// message shows an outage of the store.
+    public static ExecutionFailure reported(Cause why, String message) {
+        return new ExecutionFailure(why, message, message.contains(CheckpointException.Kind.UNAVAILABLE.code()));
     }
 
     /// Classifies a failure.
@@ -46,9 +60,10 @@ public final class ExecutionFailure extends RuntimeException {
             case CheckpointException e
             when e.kind() == CheckpointException.Kind.CORRUPT -> new ExecutionFailure(Cause.DAMAGED, message);
             case CheckpointException e ->
-                new ExecutionFailure(StorePatience.isLoss(e) ? Cause.LOST : Cause.FATAL, message);
+                new ExecutionFailure(
+                        StorePatience.isLoss(e) ? Cause.LOST : Cause.FATAL, message, StorePatience.isLoss(e));
             case IOException _, UncheckedIOException _, ChannelException _ ->
-                new ExecutionFailure(Cause.LOST, where + ": " + failure);
+                new ExecutionFailure(Cause.LOST, where + ": " + failure, isCausedByStore(failure));
             case OutOfMemoryError _ ->
                 new ExecutionFailure(
                         Cause.FATAL,
@@ -60,6 +75,12 @@ public final class ExecutionFailure extends RuntimeException {
         };
     }
 
+    private static boolean isCausedByStore(Throwable failure) {
+        @Nullable Throwable cause = failure.getCause();
+        return cause != null
+                && ((cause instanceof RuntimeException e && StorePatience.isLoss(e)) || isCausedByStore(cause));
+    }
+
     private static String origin(Throwable failure) {
         return Stream.of(failure.getStackTrace())
                 .filter(frame -> !frame.getClassName().startsWith("java."))
@@ -68,9 +89,9 @@ public final class ExecutionFailure extends RuntimeException {
                 .orElse("");
     }
 
-    /// Whether the checkpoint store was not available. Released nodes would not know a further [Cause].
+    /// Whether the checkpoint store was not available.
     public boolean isOfStore() {
-        return getMessage().contains(CheckpointException.Kind.UNAVAILABLE.code());
+        return isOfStore;
     }
 
     public Cause why() {
