@@ -5,11 +5,14 @@ import dev.hypha.Failure;
 import dev.hypha.Placement;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.ChildSupply;
+import dev.hypha.core.internal.bridge.CodeHashes;
 import dev.hypha.core.internal.bridge.RelayedCall;
 import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.inspection.Listeners;
+import dev.hypha.core.internal.remember.CodeWatch;
+import dev.hypha.core.internal.remember.Surroundings;
 import dev.hypha.core.internal.scheduling.Needs;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.placement.Placer;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The [CallHost] of one node.
@@ -30,12 +34,19 @@ final class LibraryCallHost implements CallHost {
     private final Executions executions;
     private final Dispatcher dispatcher;
     private final LibraryUnitHost unitHost;
+    private final Map<Class<?>, Object> bindings;
 
-    LibraryCallHost(NodeBase node, Executions executions, Dispatcher dispatcher, LibraryUnitHost unitHost) {
+    LibraryCallHost(
+            NodeBase node,
+            Executions executions,
+            Dispatcher dispatcher,
+            LibraryUnitHost unitHost,
+            Map<Class<?>, Object> bindings) {
         this.node = node;
         this.executions = executions;
         this.dispatcher = dispatcher;
         this.unitHost = unitHost;
+        this.bindings = bindings;
     }
 
     @Override
@@ -61,6 +72,13 @@ final class LibraryCallHost implements CallHost {
     @Override
     public Optional<FunctionDescriptor<?, ?>> function(long id) {
         return Optional.ofNullable(unitHost.ofThisThread().functions().get(id)).map(BoundFunctions.Entry::descriptor);
+    }
+
+    @Override
+    public Supplier<CodeHashes> watchCode(FunctionDescriptor<?, ?> function) {
+        Surroundings here =
+                new Surroundings(node.units().of(function).catalogues(), Map.of(), List.of(), bindings, true);
+        return new CodeWatch(function, here)::hashes;
     }
 
     @Override

@@ -35,7 +35,7 @@ final class NodeParts {
         this.fencing = new Fencing(base, executions, peers);
         this.departure = new Departure(base, executions, dispatcher, peers, freeing);
         this.unitHost = new LibraryUnitHost(base, executions, peers.routing(), spec.bindings());
-        this.callHost = new LibraryCallHost(base, executions, dispatcher, unitHost);
+        this.callHost = new LibraryCallHost(base, executions, dispatcher, unitHost, spec.bindings());
         executions.evictions().changed(spec.identity().taints());
         base.facts().watch(peers::changed);
         base.services().metrics().provideEach(NodeHealth.METRIC, peers.routing().health()::counts);

@@ -93,7 +93,7 @@ class ReachTest {
 
     private static Map<String, Long> partsOf(String function, Path... classPath) throws Exception {
         try (URLClassLoader loader = CompiledProgram.load(classPath)) {
-            return Reach.of(loader.loadClass("ShopCalls$" + function), List.of(), _ -> List.of())
+            return Reach.of(loader.loadClass("ShopCalls$" + function), Reach.Extent.ALL, List.of(), _ -> List.of())
                     .parts();
         }
     }

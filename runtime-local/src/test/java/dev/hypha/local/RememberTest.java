@@ -324,13 +324,28 @@ class RememberTest {
     }
 
     @Test
-    void aResultOfTheFirstFormatIsNotUsedAfterALaterChange() throws Exception {
+    void aResultOfTheFirstFormatIsUsedWithOtherConditions() throws Exception {
         Fixtures.copy(Path.of("src/test/resources/remembered"), folder);
         assertTrue(isRemembered(orderWith(Set.of("a", "b", "c"))));
         runtime.close();
         runtime = LocalRuntime.builder().setting("tax", "7").start();
+        assertTrue(isRemembered(orderWith(Set.of("a", "b", "c"))));
+    }
+
+    @Test
+    void aResultOfTheFirstFormatIsNotUsedAfterAChangeOfItsCode() throws Exception {
+        Fixtures.copy(Path.of("src/test/resources/remembered"), folder);
+        assertTrue(isRemembered(orderWith(Set.of("a", "b", "c"))));
+        runtime.close();
+        runtime = LocalRuntime.builder().setup(node -> node.label("tax", "7")).start();
         assertFalse(isRemembered(orderWith(Set.of("a", "b", "c"))));
         restart();
         assertTrue(isRemembered(orderWith(Set.of("a", "b", "c"))));
+    }
+
+    @Test
+    void aResultOfTheFirstFormatIsFoundForAWrappedSet() throws Exception {
+        Fixtures.copy(Path.of("src/test/resources/remembered"), folder);
+        assertTrue(isRemembered(orderWith(Collections.unmodifiableSet(new HashSet<>(List.of("a", "b", "c"))))));
     }
 }

@@ -112,6 +112,7 @@ class RememberedChangesTest {
         Locale.setDefault(locale);
         System.clearProperty("shop.stage");
         System.clearProperty("hypha.remember.keep");
+        System.clearProperty("hypha.remember.ignore");
     }
 
     private String run(Path classes, String line) throws Exception {
@@ -190,6 +191,26 @@ class RememberedChangesTest {
                 assertFalse(Files.readString(each, StandardCharsets.ISO_8859_1).contains("sesame"));
             }
         }
+    }
+
+    @Test
+    void aConditionCanBeLeftOutAlsoOfResultsThatAreStoredAlready() throws Exception {
+        assertEquals("a[a]a", run(first, "fields a a a"));
+        Locale.setDefault(Locale.GERMANY);
+        System.setProperty("hypha.remember.ignore", "Job.stage, locale");
+
+        assertEquals("a[a]a!", run(first, "fields b a a"));
+        assertEquals("b[b]a", run(first, "fields b b a"));
+        assertEquals("b[b]a!", run(first, "fields c b a"));
+        System.clearProperty("hypha.remember.ignore");
+        assertEquals("c[b]a", run(first, "fields c b a"));
+    }
+
+    @Test
+    void codeCannotBeLeftOut() throws Exception {
+        System.setProperty("hypha.remember.ignore", "Job.tax");
+        assertEquals("19", run(first, "tax"));
+        assertEquals("7", run(edited, "tax"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.ValueCodec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Runs calls on one node for a library that stores them, and decides itself what follows a failure. Thread safe.
 public interface CallHost {
@@ -27,6 +28,9 @@ public interface CallHost {
 
     /// The name of the unit whose code has made a function's calls, without a version.
     Optional<String> unitOf(FunctionDescriptor<?, ?> function);
+
+    /// Follows the code of a function, and what that reads. The first answer reads its class files.
+    Supplier<CodeHashes> watchCode(FunctionDescriptor<?, ?> function);
 
     /// The functions that the node can run: those that are static, or have an object bound.
     List<FunctionDescriptor<?, ?>> runnable();

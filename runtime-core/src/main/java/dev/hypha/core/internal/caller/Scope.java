@@ -108,7 +108,9 @@ public final class Scope<R> implements JoinScope<R> {
             return new RememberedHandle<>(call, key.call(), earlier.get().value());
         }
         Handle<R> spawned = start(call);
-        return key.hasChangedFile() ? spawned : new StoringHandle<>(spawned, result -> known.add(key, call, result));
+        return key.hasChangedFile()
+                ? spawned
+                : new StoringHandle<>(spawned, result -> known.add(key, call, result), known::noteFailure);
     }
 
     private Handle<R> start(Call<R> call) {

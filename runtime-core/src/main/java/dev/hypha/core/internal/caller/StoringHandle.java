@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.caller;
 
+import dev.hypha.Failure;
 import dev.hypha.Outcome;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
@@ -10,14 +11,20 @@ import java.util.function.Consumer;
 final class StoringHandle<R> extends Handle<R> {
     private final Handle<R> spawned;
 
-    StoringHandle(Handle<R> spawned, Consumer<R> storing) {
+    /// @param failing runs before the program sees a failure that is no cancel
+    StoringHandle(Handle<R> spawned, Consumer<R> storing, Runnable failing) {
         super(spawned.call());
         this.spawned = spawned;
         spawned.whenEnded(new StackedWaiter() {
             @Override
             public void ended(Handle<?> unusedAsItIsKnown) {
                 switch (spawned.outcomeNow()) {
-                    case Outcome.Failed<R> failed -> publish(failed);
+                    case Outcome.Failed<R> failed -> {
+                        if (!(failed.failure() instanceof Failure.Cancelled)) {
+                            failing.run();
+                        }
+                        publish(failed);
+                    }
                     // This may be an event loop, which must neither run a codec nor wait for the disk.
                     case Outcome.Success<R>(var result) -> Thread.startVirtualThread(() -> store(result, storing));
                 }

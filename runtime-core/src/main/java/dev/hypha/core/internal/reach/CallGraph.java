@@ -43,6 +43,7 @@ final class CallGraph {
 
     private final ProgramClasses classes;
     private final Function<String, List<String>> companions;
+    private final Predicate<String> entersFunction;
     private final Set<MethodModel> methods = new LinkedHashSet<>();
     private final Queue<MethodModel> unread = new ArrayDeque<>();
     private final Set<String> mentioned = new LinkedHashSet<>();
@@ -56,10 +57,18 @@ final class CallGraph {
     /// The methods of classes with instances that nothing has called yet, by selector.
     private final Map<String, List<MethodModel>> uncalled = new HashMap<>();
 
+    /// Follows all functions that are called.
+    ///
     /// @param companions gives the subtypes and codecs that can come with a value of a type
     CallGraph(ProgramClasses classes, Function<String, List<String>> companions) {
+        this(classes, companions, _ -> true);
+    }
+
+    /// @param entersFunction is given the class of a descriptor; of other functions only the types count
+    CallGraph(ProgramClasses classes, Function<String, List<String>> companions, Predicate<String> entersFunction) {
         this.classes = classes;
         this.companions = companions;
+        this.entersFunction = entersFunction;
     }
 
     Set<MethodModel> methods() {
@@ -190,8 +199,9 @@ final class CallGraph {
         if (classes.own(name).isEmpty() || !instantiated.add(name)) {
             return;
         }
-        boolean isCalledBack = classes.withSupertypes(name).stream()
-                .anyMatch(each -> classes.own(each).isEmpty() && !PLAIN_PARENTS.contains(each));
+        boolean isCalledBack = (!classes.isFunction(name) || entersFunction.test(name))
+                && classes.withSupertypes(name).stream()
+                        .anyMatch(each -> classes.own(each).isEmpty() && !PLAIN_PARENTS.contains(each));
         for (ClassModel type : classes.ownWithSupertypes(name)) {
             if (classes.isFunction(name)) {
                 addValues(CodeText.signatureOf(type, "")); // its arguments and its result

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 
 /// What methods get from outside their code by calling the JDK. Not thread safe.
 final class Lookups {
-    private static final Pattern VARYING = Pattern.compile(
-            ".*Random.*\\..*|java/.*\\.(random|randomUUID|shuffle|now|nanoTime|currentTimeMillis)|java/time/(Clock|InstantSource)\\..*"
+    private static final Pattern RANDOM = Pattern.compile(".*Random.*\\..*|java/.*\\.(random|shuffle)");
+    private static final Pattern CLOCK_OR_ID =
+            Pattern.compile("java/.*\\.(randomUUID|now|nanoTime|currentTimeMillis)|java/time/(Clock|InstantSource)\\..*"
                     + "|java/util/(Date\\.<init>|Calendar\\.getInstance)");
 
     enum Kind {
@@ -28,7 +29,7 @@ final class Lookups {
 
     private final Map<Kind, Set<String>> names = new EnumMap<>(Kind.class);
     private final Set<Kind> computed = EnumSet.noneOf(Kind.class);
-    private boolean varies;
+    private Variation variation = Variation.NONE;
 
     /// The names that are constants.
     Set<String> named(Kind kind) {
@@ -40,15 +41,18 @@ final class Lookups {
         return computed.contains(kind);
     }
 
-    /// Whether they draw random numbers or read the clock.
-    boolean varies() {
-        return varies;
+    Variation variation() {
+        return variation;
     }
 
     void read(MethodModel method) {
         for (Invocation call : Invocation.in(method)) {
             String target = call.owner() + "." + call.name();
-            varies |= VARYING.matcher(target).matches() && !call.owner().contains("RandomAccess");
+            if (RANDOM.matcher(target).matches() && !call.owner().contains("RandomAccess")) {
+                variation = Variation.LIKELY;
+            } else if (CLOCK_OR_ID.matcher(target).matches()) {
+                variation = variation.orStronger(Variation.POSSIBLE);
+            }
             switch (target) {
                 case "java/lang/System.getProperty",
                         "java/lang/System.getProperties",

@@ -15,26 +15,34 @@ import java.util.function.Function;
 /// @param properties the names of system properties
 /// @param variables the names of environment variables
 /// @param fields the static fields that other code sets, each with whether the reached code changes it too
-/// @param varies whether it draws random numbers or reads the clock
 public record Reach(
         Map<String, Long> parts,
         Set<String> ownTypes,
         Set<String> properties,
         Set<String> variables,
         Map<String, Boolean> fields,
-        boolean varies) {
+        Variation variation) {
     /// Marks a jar whose resources are whatever lay beside its sources.
     public static final String BESIDE_SOURCES = "META-INF/hypha-beside-sources";
+
+    /// How much of the code counts.
+    public enum Extent {
+        /// With nested calls, setups and libraries.
+        ALL,
+        /// Only the program's own code that runs on the function's thread, which takes far less time to read.
+        FUNCTION
+    }
 
     /// Reads the code.
     ///
     /// @param function the class of its descriptor
     /// @param objects the classes of objects that it can use without making them
     /// @param companions gives the subtypes and codecs that can come with a value of a type; all names have slashes
-    public static Reach of(Class<?> function, Collection<String> objects, Function<String, List<String>> companions)
+    public static Reach of(
+            Class<?> function, Extent extent, Collection<String> objects, Function<String, List<String>> companions)
             throws IOException {
         try (Archives archives = new Archives(function.getClassLoader())) {
-            return new ReachSearch(archives, nameOf(function), companions).from(objects);
+            return new ReachSearch(archives, nameOf(function), extent, companions).from(objects);
         }
     }
 

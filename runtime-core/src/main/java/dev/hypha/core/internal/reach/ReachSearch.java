@@ -31,6 +31,7 @@ final class ReachSearch {
     private static final Pattern CONFIGURATION = Pattern.compile("META-INF/.*|[^/]*\\.(properties|conf|ya?ml)");
 
     private final Archives archives;
+    private final boolean takesAll;
     private final ProgramClasses classes;
     private final CallGraph graph;
     private final UsedLibraries libraries;
@@ -38,16 +39,19 @@ final class ReachSearch {
     private final Map<String, Long> parts = new TreeMap<>();
     private final Set<String> services = new HashSet<>();
 
-    ReachSearch(Archives archives, String function, Function<String, List<String>> companions) {
+    ReachSearch(Archives archives, String function, Reach.Extent extent, Function<String, List<String>> companions) {
         this.archives = archives;
+        takesAll = extent == Reach.Extent.ALL;
         classes = new ProgramClasses(archives, function);
-        graph = new CallGraph(classes, companions);
+        graph = new CallGraph(classes, companions, name -> takesAll || name.equals(function));
         libraries = new UsedLibraries(archives, classes);
         graph.addObject(function);
     }
 
     Reach from(Collection<String> objects) {
-        addProviders(SETUP);
+        if (takesAll) {
+            addProviders(SETUP);
+        }
         objects.forEach(this::addObject);
         StaticFields statics = new StaticFields(classes);
         Map<String, Boolean> fields = new TreeMap<>();
@@ -63,7 +67,7 @@ final class ReachSearch {
             outside.forEach(graph::addValuesOf);
             addFoundByName();
         } while (known < graph.methods().size() + graph.mentioned().size());
-        if (lookups.isComputed(Kind.CLASS)) {
+        if (takesAll && lookups.isComputed(Kind.CLASS)) {
             libraries.addAll();
         }
         hashOwnCode(new CodeText());
@@ -78,7 +82,7 @@ final class ReachSearch {
                 namesOf(Kind.PROPERTY),
                 namesOf(Kind.VARIABLE),
                 fields,
-                lookups.varies() || libraries.drawsRandomNumbers());
+                lookups.variation().orStronger(libraries.drawsRandomNumbers() ? Variation.POSSIBLE : Variation.NONE));
     }
 
     private boolean isWrittenByUser(MethodModel method) {
@@ -102,7 +106,11 @@ final class ReachSearch {
                 .filter(name -> name.contains("/") && classes.placeOf(name).isPresent())
                 .forEach(graph::addObject);
         lookups.named(Kind.CLASS).forEach(name -> graph.addObject(name.replace('.', '/')));
-        libraries.follow(graph.mentioned()).forEach(name -> classes.own(name).ifPresent(this::addWhole));
+        if (takesAll) {
+            libraries
+                    .follow(graph.mentioned())
+                    .forEach(name -> classes.own(name).ifPresent(this::addWhole));
+        }
         if (lookups.isComputed(Kind.CLASS)) {
             classes.allOwn().forEach(this::addWhole);
         } else if (lookups.isComputed(Kind.METHOD)) {

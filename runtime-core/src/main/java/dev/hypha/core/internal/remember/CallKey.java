@@ -9,10 +9,19 @@ import java.nio.ByteBuffer;
 /// What identifies a call in every run of a program: 128 bits of the SHA-256 of its function's id, its unit, the node
 /// to which it is pinned, and its arguments.
 public record CallKey(long high, long low) {
-    static <A> CallKey of(Call<?> call, FunctionDescriptor<A, ?> function, ValueCodec values) {
+    static CallKey of(Call<?> call, ValueCodec values) {
+        return of(call, call.function(), new CanonicalValues(values, CanonicalValues::hasNoOrder));
+    }
+
+    /// The key that the call has in the first format of results.
+    static CallKey ofFirstFormat(Call<?> call, ValueCodec values) {
+        return of(call, call.function(), new CanonicalValues(values, CanonicalValues::isNotSequenced));
+    }
+
+    private static <A> CallKey of(Call<?> call, FunctionDescriptor<A, ?> function, CanonicalValues values) {
         @SuppressWarnings("unchecked") // a call has the arguments of its function
         A arguments = (A) call.arguments();
-        ByteBuffer hash = new CanonicalValues(values).hash(out -> {
+        ByteBuffer hash = values.hash(out -> {
             out.writeLong(function.id());
             out.writeString(call.unit().orElse(""));
             out.writeString(call.placement().rules().node().map(NodeId::name).orElse(""));

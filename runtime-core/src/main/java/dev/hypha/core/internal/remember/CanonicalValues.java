@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// and follows the order of `Set.of`, which changes with each start.
 ///
 /// @param leaves writes all that is not a record, an array of objects, or a container of the JDK
-record CanonicalValues(ValueCodec leaves) implements ValueCodec {
+/// @param isUnordered tells the sets and maps whose order does not count
+record CanonicalValues(ValueCodec leaves, Predicate<Object> isUnordered) implements ValueCodec {
     private static final int FIRST_BYTES = 128;
 
     /// With their views. The order of an enum's set or map follows from its elements.
@@ -62,8 +64,8 @@ record CanonicalValues(ValueCodec leaves) implements ValueCodec {
             case Record record -> writeRecord(record, out);
             case Object[] array -> writeInOrder(array.getClass().getName(), Arrays.asList(array), out);
             case Object other when mayHaveMoreThanElements(other) -> writeLeaf(other, out);
-            case Set<?> set when hasNoOrder(set) -> writeInAnyOrder("set", set, out);
-            case Map<?, ?> map when hasNoOrder(map) -> writeInAnyOrder("map", map.entrySet(), out);
+            case Set<?> set when isUnordered.test(set) -> writeInAnyOrder("set", set, out);
+            case Map<?, ?> map when isUnordered.test(map) -> writeInAnyOrder("map", map.entrySet(), out);
             case Set<?> set -> writeInOrder("ordered set", set, out);
             case Map<?, ?> map -> writeInOrder("ordered map", map.entrySet(), out);
             case Collection<?> list -> writeInOrder("list", list, out);
@@ -84,6 +86,11 @@ record CanonicalValues(ValueCodec leaves) implements ValueCodec {
                 UNORDERED.matcher(value.getClass().getName()).matches();
             default -> false;
         };
+    }
+
+    /// The rule of the first format of results, which leaves out the order of wrappers too.
+    static boolean isNotSequenced(Object value) {
+        return !(value instanceof SequencedSet || value instanceof SequencedMap);
     }
 
     /// Such as a comparator, defaults, or the fields of a class that is not the JDK's.

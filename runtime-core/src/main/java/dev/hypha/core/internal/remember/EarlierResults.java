@@ -46,6 +46,7 @@ final class EarlierResults {
     private Map<ResultKey, byte[]> lastPiece = Map.of();
 
     private long roomBytes = Runtime.getRuntime().maxMemory() / 16;
+    private volatile boolean hasFirstFormat;
 
     /// @param bytes null if they are only in the piece
     /// @param older another result of the same call
@@ -102,6 +103,9 @@ final class EarlierResults {
             newest.compute(key.call(), (_, older) -> new Stored(key, piece, fits ? result : null, older));
         });
         pieces.add(piece);
+        if (piece.scope().equals(ResultPiece.FIRST_SCOPE)) {
+            hasFirstFormat = true;
+        }
     }
 
     /// Stores a piece, which the next scope will read.
@@ -112,6 +116,10 @@ final class EarlierResults {
             unread.add(piece);
             changeTimes = wasCurrent ? changeTimesNow() : List.of();
         }
+    }
+
+    boolean hasFirstFormat() {
+        return hasFirstFormat;
     }
 
     /// The results of a call with any fingerprint, the newest first.

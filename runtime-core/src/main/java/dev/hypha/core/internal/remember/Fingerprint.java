@@ -5,12 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.core.internal.reach.Hashes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// All that can change the results of a function, besides its arguments. It has no value in the clear.
 ///
@@ -46,6 +50,24 @@ record Fingerprint(SortedMap<String, Long> parts, long hash) {
                 .append(name)
                 .append('\n'));
         return text.toString();
+    }
+
+    /// The same without some parts.
+    Fingerprint only(Predicate<String> counts) {
+        Map<String, Long> kept = new HashMap<>(parts);
+        return kept.keySet().removeIf(counts.negate()) ? of(kept) : this;
+    }
+
+    Fingerprint onlyCode() {
+        return only(name -> PartKind.of(name) == PartKind.CODE);
+    }
+
+    /// The names of the parts that are edited, new or gone.
+    List<String> differencesFrom(Fingerprint other) {
+        return Stream.concat(parts.keySet().stream(), other.parts.keySet().stream())
+                .distinct()
+                .filter(name -> !Objects.equals(parts.get(name), other.parts.get(name)))
+                .toList();
     }
 
     /// Names the edited parts first, because new and unused ones mostly follow from them.

@@ -3,6 +3,7 @@ package dev.hypha.core.internal.remember;
 import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class FolderUse {
     private final Path path;
     private final Map<CallKey, Integer> occurrences = new ConcurrentHashMap<>();
+    private final Map<CallKey, Integer> failedRound = new ConcurrentHashMap<>();
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
     /// Soft, because the program may need the memory after its last scope.
@@ -35,9 +37,22 @@ final class FolderUse {
         read.clear();
     }
 
-    /// Counts a call, and returns how many equal ones there were, including it.
-    int count(CallKey call) {
-        return occurrences.merge(call, 1, Integer::sum);
+    /// Counts a call, and returns how many equal ones came before it.
+    int countEarlier(CallKey call) {
+        return occurrences.merge(call, 1, Integer::sum) - 1;
+    }
+
+    /// Leaves the numbers of some calls to the scope that retries them.
+    void addToFailedRound(Map<CallKey, Integer> numbers) {
+        failedRound.putAll(numbers);
+    }
+
+    Optional<Integer> takeFromFailedRound(CallKey call) {
+        return Optional.ofNullable(failedRound.remove(call));
+    }
+
+    void endFailedRound() {
+        failedRound.clear();
     }
 
     boolean isFirstWarning(String subject) {

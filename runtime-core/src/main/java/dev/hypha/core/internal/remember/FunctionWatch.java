@@ -2,9 +2,9 @@ package dev.hypha.core.internal.remember;
 
 import dev.hypha.core.internal.reach.Hashes;
 import dev.hypha.core.internal.reach.Reach;
+import dev.hypha.core.internal.reach.Variation;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.Launcher;
-import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
@@ -19,20 +19,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
-/// The fingerprint of one function in one scope. It follows what the program changes between calls. Thread safe.
+/// The fingerprint of one function. It follows what the program changes between calls. Thread safe.
 final class FunctionWatch {
-    private static final Logger LOG = NodeLog.of(FunctionWatch.class);
-
     /// These are for Hypha itself, which gives the same results with any value.
     private static final Pattern OF_HYPHA =
             Pattern.compile("property hypha\\..*|variable HYPHA_.*|setting reconnect-grace");
 
     private final FunctionDescriptor<?, ?> function;
     private final Surroundings surroundings;
+    private final Purpose purpose;
     private final Map<Set<String>, Reach> reaches;
 
     /// The static fields that only the program changes.
@@ -41,25 +41,32 @@ final class FunctionWatch {
     private Set<String> properties = Set.of();
     private List<@Nullable Object> lastState = List.of();
     private Fingerprint last = Fingerprint.of(Map.of());
-    private boolean varies = true;
+    private Variation variation = Variation.POSSIBLE;
+
+    /// What the fingerprint is for.
+    ///
+    /// @param counts chooses its parts by their names
+    /// @param unexaminable is told why there is none, so that a random one stands for it
+    record Purpose(Reach.Extent extent, Predicate<String> counts, Consumer<Throwable> unexaminable) {}
 
     /// @param reaches the code that was read for this function, by the classes of the objects that it was given
-    FunctionWatch(FunctionDescriptor<?, ?> function, Surroundings surroundings, Map<Set<String>, Reach> reaches) {
+    FunctionWatch(
+            FunctionDescriptor<?, ?> function,
+            Surroundings surroundings,
+            Purpose purpose,
+            Map<Set<String>, Reach> reaches) {
         this.function = function;
         this.surroundings = surroundings;
+        this.purpose = purpose;
         this.reaches = reaches;
     }
 
     synchronized Fingerprint fingerprint() {
         if (!state().equals(lastState)) {
             try {
-                last = Fingerprint.of(parts());
+                last = Fingerprint.of(parts()).only(purpose.counts());
             } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
-                LOG.warn(
-                        "HYP-CKPT-012 the code of {} or what it reads cannot be examined, so its results are only used again with -D{}=true: {}",
-                        function.name(),
-                        RememberedResults.KEEP,
-                        e.toString());
+                purpose.unexaminable().accept(e);
                 watched.clear();
                 last = Fingerprint.of(Map.of(
                         "code that cannot be examined",
@@ -70,9 +77,9 @@ final class FunctionWatch {
         return last;
     }
 
-    /// Whether equal calls are expected to have different results. Known after [#fingerprint].
-    synchronized boolean varies() {
-        return varies;
+    /// Known after [#fingerprint].
+    synchronized Variation variation() {
+        return variation;
     }
 
     /// What is cheap enough to compare for each call.
@@ -86,7 +93,9 @@ final class FunctionWatch {
 
     private Map<String, Long> parts() throws ReflectiveOperationException {
         Set<String> objects = new TreeSet<>();
-        surroundings.setups().forEach(type -> objects.add(Reach.nameOf(type)));
+        if (purpose.extent() == Reach.Extent.ALL) {
+            surroundings.setups().forEach(type -> objects.add(Reach.nameOf(type)));
+        }
         while (true) {
             Reach reach = reaches.computeIfAbsent(Set.copyOf(objects), _ -> read(objects));
             Map<String, Long> parts = new HashMap<>(reach.parts());
@@ -94,7 +103,7 @@ final class FunctionWatch {
             if (!objects.addAll(addHeldValues(reach, parts))) {
                 addConditions(reach, parts);
                 properties = reach.properties();
-                varies = reach.varies();
+                variation = reach.variation();
                 return parts;
             }
         }
@@ -102,7 +111,7 @@ final class FunctionWatch {
 
     private Reach read(Set<String> objects) {
         try {
-            return Reach.of(function.getClass(), objects, surroundings.companions());
+            return Reach.of(function.getClass(), purpose.extent(), objects, surroundings.companions());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

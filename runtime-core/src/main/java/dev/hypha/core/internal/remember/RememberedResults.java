@@ -31,9 +31,6 @@ import org.slf4j.Logger;
 /// The results of one scope's calls in a folder. A result that cannot be stored or read only costs its call again, so
 /// that is a warning. Thread safe.
 public final class RememberedResults {
-    /// The system property that keeps results after a change.
-    static final String KEEP = "hypha.remember.keep";
-
     private static final Logger LOG = NodeLog.of(RememberedResults.class);
     private static final int FIRST_BYTES = 128;
 
@@ -44,24 +41,32 @@ public final class RememberedResults {
     private final Map<FunctionDescriptor<?, ?>, FunctionWatch> watches = new ConcurrentHashMap<>();
     private final EarlierResults earlier;
     private final ResultWriter writer;
-    private final Map<CallKey, Integer> occurrences = new ConcurrentHashMap<>();
+    private final ScopeRound round;
+    private final ResultChoice choice;
+    private final Map<CallKey, Integer> occurrencesInFirstFormat = new ConcurrentHashMap<>();
     private final FileDigests digests = new FileDigests();
     private final LongAdder found = new LongAdder();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile boolean keeps = Boolean.getBoolean(KEEP);
 
     /// A call, and the code and conditions with which it would run now.
     public static final class Key {
         private final CallKey call;
+        private final CallKey inFirstFormat;
         private final Fingerprint fingerprint;
         private final boolean isOfOtherScope;
         private final ArgumentFiles files;
 
-        private Key(CallKey call, Fingerprint fingerprint, boolean isOfOtherScope, ArgumentFiles files) {
+        private Key(
+                CallKey call,
+                CallKey inFirstFormat,
+                Fingerprint fingerprint,
+                boolean isOfOtherScope,
+                ArgumentFiles files) {
             this.files = files;
             this.isOfOtherScope = isOfOtherScope;
             this.call = call;
+            this.inFirstFormat = inFirstFormat;
             this.fingerprint = fingerprint;
         }
 
@@ -82,6 +87,7 @@ public final class RememberedResults {
     RememberedResults(
             Path folder,
             FolderUse use,
+            RememberOptions options,
             Function<Call<?>, ValueCodec> codecs,
             Function<FunctionDescriptor<?, ?>, FunctionWatch> watching) {
         this.folder = folder;
@@ -89,13 +95,20 @@ public final class RememberedResults {
         this.codecs = codecs;
         this.watching = watching;
         earlier = use.results();
+        round = new ScopeRound(use, options.rounds());
+        choice = new ResultChoice(folder, use, earlier.fingerprints(), options);
         writer = new ResultWriter(earlier, failure -> warnOnce("stored", failure));
         writer.start();
     }
 
     /// Also takes the results of other code and conditions.
     public void keep() {
-        keeps = true;
+        choice.keep();
+    }
+
+    /// Notes that a call has failed, so that a later scope with equal calls may be a retry.
+    public void noteFailure() {
+        round.noteFailure();
     }
 
     /// Counts a call, and returns its key. Empty if the arguments cannot be encoded, which the call itself reports.
@@ -108,28 +121,43 @@ public final class RememberedResults {
         }
         ArgumentFiles files = new ArgumentFiles(digests);
         try {
-            CallKey key = withFiles(call, files, () -> CallKey.of(call, call.function(), codecs.apply(call)));
+            CallKey key = withFiles(call, files, () -> CallKey.of(call, codecs.apply(call)));
             FunctionWatch watch = watches.computeIfAbsent(call.function(), watching);
             Fingerprint fingerprint = watch.fingerprint();
             store(call.function(), fingerprint);
-            // A later scope wants new samples, but goes over other calls again to get the results that it has.
-            int inRuntime = use.count(key);
-            int inScope = occurrences.merge(key, 1, Integer::sum);
-            int count = watch.varies() ? inRuntime : inScope;
-            if (count > inScope && use.isFirstWarning("rounds of " + call.function())) {
-                LOG.warn(
-                        "HYP-CKPT-013 calls of {} do not get the results that equal calls of an earlier scope have in {}, because their"
-                                + " code or its libraries can draw random numbers or read the clock. To retry, pass only the failed inputs",
-                        call.function().name(),
-                        folder);
+            ScopeRound.Turn turn = round.next(key, watch.variation());
+            if (turn.skipped() > 0 && !turn.isOfOtherScope()) {
+                warnOfNewRound(call.function());
             }
-            return Optional.of(new Key(key.repeated(count - 1), fingerprint, count < inRuntime, files));
+            CallKey numbered = key.repeated(turn.number());
+            return Optional.of(new Key(
+                    numbered, inFirstFormat(call, turn).orElse(numbered), fingerprint, turn.isOfOtherScope(), files));
         } catch (RuntimeException | StackOverflowError e) {
             if (!files.hasUnreadable()) {
                 warnOnce("stored", e);
             }
             return Optional.empty();
         }
+    }
+
+    private void warnOfNewRound(FunctionDescriptor<?, ?> function) {
+        if (round.isGuessed() && use.isFirstWarning("rounds of " + function)) {
+            LOG.warn(
+                    "HYP-CKPT-013 calls of {} do not get the results that equal calls of an earlier scope have in {}, because their"
+                            + " code or its libraries can draw random numbers or read the clock. To get them, start with -D{}=reuse",
+                    function.name(),
+                    folder,
+                    RememberOptions.ROUNDS);
+        }
+    }
+
+    /// That format knows no files, and counts calls as equal that differ in the order of a wrapped set.
+    private Optional<CallKey> inFirstFormat(Call<?> call, ScopeRound.Turn turn) {
+        if (!earlier.hasFirstFormat() || call.function().declaredOptions().hasFiles()) {
+            return Optional.empty();
+        }
+        CallKey key = CallKey.ofFirstFormat(call, codecs.apply(call));
+        return Optional.of(key.repeated(occurrencesInFirstFormat.merge(key, 1, Integer::sum) - 1 + turn.skipped()));
     }
 
     private static <T extends @Nullable Object> T withFiles(Call<?> call, DataFiles.Form form, Supplier<T> coding) {
@@ -157,12 +185,13 @@ public final class RememberedResults {
                 in.expectEnd();
                 storedFields.forEach(RememberedResults::checkComplete);
                 found.increment();
-                if (key.isOfOtherScope && use.isFirstWarning("rounds of " + call.function())) {
+                if (key.isOfOtherScope && round.isGuessed() && use.isFirstWarning("rounds of " + call.function())) {
                     LOG.warn(
                             "HYP-CKPT-013 calls of {} get the results that equal calls of an earlier scope have in {}."
-                                    + " If each round should run anew, pass its number as an argument",
+                                    + " If each round should run anew, pass its number as an argument, or start with -D{}=anew",
                             call.function().name(),
-                            folder);
+                            folder,
+                            RememberOptions.ROUNDS);
                 }
                 Launcher.current().ifPresent(launcher -> launcher.countRemembered(call));
                 return new Outcome.Success<@Nullable R>(result);
@@ -177,32 +206,13 @@ public final class RememberedResults {
 
     private Optional<EarlierResults.Stored> choose(Key key, FunctionDescriptor<?, ?> function) {
         List<EarlierResults.Stored> all = earlier.find(key.call);
-        for (EarlierResults.Stored each : all) {
-            if (earlier.fingerprints().hashOf(function.id(), each.key()) == key.fingerprint.hash()) {
-                if (each.key().fingerprint() == ResultKey.UNRECORDED && use.isFirstWarning(ResultPiece.FIRST_SCOPE)) {
-                    LOG.warn(
-                            "HYP-CKPT-011 {} has results of an older release, which did not record their code."
-                                    + " They are used; delete the folder if they were made with other code or settings",
-                            folder);
-                }
-                return Optional.of(each);
-            }
+        if (!key.inFirstFormat.equals(key.call)) {
+            all.removeIf(each -> each.key().isUnrecorded());
+            earlier.find(key.inFirstFormat).stream()
+                    .filter(each -> each.key().isUnrecorded())
+                    .forEach(all::add);
         }
-        if (!all.isEmpty() && use.isFirstWarning(function.toString() + keeps)) {
-            LOG.warn(
-                    "HYP-CKPT-010 since results of {} were stored in {}, this has changed: {}. {}",
-                    function.name(),
-                    folder,
-                    earlier.fingerprints()
-                            .find(function.id(), all.getFirst().key())
-                            .map(key.fingerprint::changesSince)
-                            .orElse("its code or what that reads"),
-                    keeps
-                            ? "They are used all the same, as requested"
-                            : "Those calls run again; to use the results instead, start with "
-                                    + (Launcher.current().isPresent() ? "--keep-results" : "-D" + KEEP + "=true"));
-        }
-        return keeps ? all.stream().findFirst() : Optional.empty();
+        return choice.among(all, function, key.fingerprint);
     }
 
     /// The codec fills a field that was added or renamed with zero, which no call has returned.
@@ -259,6 +269,7 @@ public final class RememberedResults {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             writer.close();
+            round.close();
             if (found() > 0) {
                 LOG.info("{} results were remembered in {}, and needed no call", found(), folder);
             }

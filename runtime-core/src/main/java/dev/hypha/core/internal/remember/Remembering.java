@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.core.internal.reach.Reach;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.internal.NodeLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -14,9 +15,12 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.slf4j.Logger;
 
 /// What the scopes of one node share, so that each folder and the code of each function are read once. Thread safe.
 public final class Remembering {
+    private static final Logger LOG = NodeLog.of(Remembering.class);
+
     /// The store of each has buffers outside the heap.
     private static final int FOLDERS_IN_MEMORY = 8;
 
@@ -40,6 +44,7 @@ public final class Remembering {
 
     /// Creates a folder for a scope, or reads what is new in it.
     public RememberedResults open(Path folder) {
+        RememberOptions options = RememberOptions.ofSystem();
         FolderUse use = folders.compute(
                 folder.toAbsolutePath().normalize(),
                 (path, known) -> known != null && Files.exists(path) ? known : new FolderUse(path));
@@ -49,13 +54,22 @@ public final class Remembering {
                 recent.removeFirst().forgetResults();
             }
         }
-        return new RememberedResults(
-                folder,
-                use,
-                codecs,
-                function -> new FunctionWatch(
-                        function,
-                        surroundings.apply(function),
-                        reaches.computeIfAbsent(function, _ -> new ConcurrentHashMap<>())));
+        return new RememberedResults(folder, use, options, codecs, function -> watchForResults(function, options));
+    }
+
+    private FunctionWatch watchForResults(FunctionDescriptor<?, ?> function, RememberOptions options) {
+        var purpose = new FunctionWatch.Purpose(
+                Reach.Extent.ALL,
+                options::counts,
+                e -> LOG.warn(
+                        "HYP-CKPT-012 the code of {} or what it reads cannot be examined, so its results are only used again with -D{}=true: {}",
+                        function.name(),
+                        RememberOptions.KEEP,
+                        e.toString()));
+        return new FunctionWatch(
+                function,
+                surroundings.apply(function),
+                purpose,
+                reaches.computeIfAbsent(function, _ -> new ConcurrentHashMap<>()));
     }
 }

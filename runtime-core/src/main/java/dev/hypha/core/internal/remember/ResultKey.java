@@ -6,4 +6,8 @@ package dev.hypha.core.internal.remember;
 record ResultKey(CallKey call, long fingerprint) {
     /// Stands for the fingerprint in the first format, which has none.
     static final long UNRECORDED = 0;
+
+    boolean isUnrecorded() {
+        return fingerprint == UNRECORDED;
+    }
 }

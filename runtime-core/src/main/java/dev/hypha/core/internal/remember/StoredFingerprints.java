@@ -20,6 +20,7 @@ final class StoredFingerprints {
     private final CheckpointStore store;
     private final Map<String, CheckpointKey> pieces = new HashMap<>();
     private final Map<Long, Long> firstByFunction = new HashMap<>();
+    private final Map<String, Fingerprint> inMemory = new HashMap<>();
     private int added;
 
     StoredFingerprints(CheckpointStore store) {
@@ -46,6 +47,7 @@ final class StoredFingerprints {
             added++;
             CheckpointKey piece = new CheckpointKey(SCOPE, pieces.size(), name);
             pieces.put(name, piece);
+            inMemory.put(name, fingerprint); // the folder may be read-only
             store.save(piece, fingerprint.write());
         }
     }
@@ -53,18 +55,19 @@ final class StoredFingerprints {
     /// The fingerprint of a result. One of the first format belongs to the first that its function had here, so
     /// that later changes are seen.
     synchronized long hashOf(long function, ResultKey result) {
-        return result.fingerprint() == ResultKey.UNRECORDED
+        return result.isUnrecorded()
                 ? firstByFunction.getOrDefault(function, ResultKey.UNRECORDED)
                 : result.fingerprint();
     }
 
     synchronized Optional<Fingerprint> find(long function, ResultKey result) {
+        String name = nameOf(function, hashOf(function, result));
         try {
-            return Optional.ofNullable(pieces.get(nameOf(function, hashOf(function, result))))
-                    .flatMap(store::load)
-                    .map(Fingerprint::read);
+            return Optional.ofNullable(pieces.get(name))
+                    .map(piece -> inMemory.computeIfAbsent(
+                            name, _ -> store.load(piece).map(Fingerprint::read).orElse(null)));
         } catch (CheckpointException e) {
-            return Optional.empty(); // it only makes a warning more exact
+            return Optional.empty(); // its results then fit only a fingerprint with the same hash
         }
     }
 }

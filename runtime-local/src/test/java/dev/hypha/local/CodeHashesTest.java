@@ -1,0 +1,67 @@
+package dev.hypha.local;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import dev.hypha.Call;
+import dev.hypha.core.internal.bridge.CodeHashes;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What counts as a change of a function for a library that stores its runs.
+class CodeHashesTest {
+    private static final String JOB = """
+            public class Job implements Function<String, Call<String>> {
+                static String limit;
+                static int turns() { return 50; }
+                @F static String step() { return "charge " + System.nanoTime(); }
+                @F static String workflow() { return turns() + limit + JobCalls.step(); }
+                public Call<String> apply(String configured) { limit = configured; return JobCalls.workflow(); }
+            }""";
+
+    @TempDir
+    Path folder;
+
+    private CodeHashes hashes(String source, String limit) throws Exception {
+        ClassLoader former = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader =
+                CompiledProgram.load(CompiledProgram.compile(folder, Map.of("Job.java", source)))) {
+            Thread.currentThread().setContextClassLoader(loader);
+            @SuppressWarnings("unchecked") // see JOB
+            var job = (Function<String, Call<String>>)
+                    loader.loadClass("Job").getConstructor().newInstance();
+            try (LocalRuntime runtime = LocalRuntime.start()) {
+                return NodeBridge.of(runtime)
+                        .calls()
+                        .watchCode(job.apply(limit).function())
+                        .get();
+            }
+        } finally {
+            Thread.currentThread().setContextClassLoader(former);
+        }
+    }
+
+    @Test
+    void itsOwnCodeCountsAndThatOfTheFunctionsThatItCallsDoesNot() throws Exception {
+        CodeHashes first = hashes(JOB, "100");
+
+        assertEquals(first, hashes(JOB.replace("charge", "pay"), "100"));
+        assertNotEquals(first.code(), hashes(JOB.replace("50", "20"), "100").code());
+
+        CodeHashes configured = hashes(JOB, "500");
+        assertEquals(first.code(), configured.code());
+        assertNotEquals(first.rules(), configured.rules());
+    }
+
+    @Test
+    void whatItReadsDoesNotCountIfItAlsoReadsTheClock() throws Exception {
+        String timed = JOB.replace("50", "(int) System.currentTimeMillis()");
+
+        assertEquals(hashes(timed, "100"), hashes(timed, "500"));
+    }
+}
