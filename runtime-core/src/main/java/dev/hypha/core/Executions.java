@@ -80,6 +80,9 @@ final class Executions {
                 new QueueEffects(this, listener),
                 processors.readings,
                 processors::afterChange);
+        if (options.concurrency() < NodeOptions.DEFAULT.concurrency()) {
+            queue.change((calls, _) -> calls.limits.noteOwnConcurrency());
+        }
         this.evictions = new Evictions(node, this::all);
         this.admission = new Admission(queue, keyedOutcomes, local, evictions);
         this.host = new ExecutionHost(

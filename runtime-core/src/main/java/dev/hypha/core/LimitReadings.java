@@ -167,7 +167,8 @@ final class LimitReadings implements Readings {
             LongPredicate mayBeOwn = child -> owners.of(child)
                     .map(call -> call.profile().equals(function))
                     .orElse(true);
-            verdicts.put(function, new Verdict(load.judge(mayBeOwn, processors), System.nanoTime()));
+            Programs programs = function.limit.isSizedByUser() ? load.judgeMemory() : load.judge(mayBeOwn, processors);
+            verdicts.put(function, new Verdict(programs, System.nanoTime()));
         }
     }
 

@@ -41,6 +41,10 @@ public final class ConcurrencyLimit {
     private CallTimes times = new CallTimes();
 
     boolean isWatched;
+
+    /// Whether a `concurrency` or a need says how many calls may run. Then only memory holds them back.
+    volatile boolean isSizedByUser;
+
     private int processors;
     private int calls;
     private LimitReason reason = LimitReason.GROWS;
@@ -124,7 +128,7 @@ public final class ConcurrencyLimit {
         hasEnds = true;
         escapes = 0;
         lastProgressNanos = silentSinceNanos = now;
-        if (times.hasQueued()) { // so that the next batch does not begin with the overshoot of this one
+        if (queueElsewhere()) { // so that the next batch does not begin with the overshoot of this one
             calls = Math.min(calls, Math.max(times.supported(), Math.max(processors, 2 * (running + 1))));
         }
         return nanos;
@@ -140,9 +144,17 @@ public final class ConcurrencyLimit {
         return Math.max(0, (calls == 0 ? nodeProcessors : calls) - running);
     }
 
+    private boolean queueElsewhere() {
+        return !isSizedByUser && times.hasQueued();
+    }
+
+    public boolean isSizedByUser() {
+        return isSizedByUser;
+    }
+
     /// Whether only a queue outside the node speaks against some more calls.
     synchronized boolean onlyQueues(int more) {
-        return times.hasQueued() && !hadFullHeap && !hasPrograms && heap.fitting() > running + more;
+        return queueElsewhere() && !hadFullHeap && !hasPrograms && heap.fitting() > running + more;
     }
 
     /// Whether a call starts although there is no room.
@@ -254,7 +266,7 @@ public final class ConcurrencyLimit {
         // In a new JVM one call loads a library while the others wait for it, and none has allocated what it needs.
         boolean waitForClasses = isStarting(now) && function.computes() && readings.loadsClasses(function);
         boolean areUnderWay = 2 * begun > running && !waitForClasses; // else they decode or load
-        if (!followsTimes(now) && isReached() && (hasEnds || areUnderWay)) {
+        if ((isSizedByUser || !followsTimes(now)) && isReached() && (hasEnds || areUnderWay)) {
             reason = grow(readings, now);
         } else if (!isReached && function.waiting > 0) { // the heap may show a growth late
             calls = Math.min(calls, Math.max(Math.max(processors, heap.peak()), heap.fitting()));
@@ -298,7 +310,7 @@ public final class ConcurrencyLimit {
     }
 
     boolean isGrowing() {
-        return reason == LimitReason.GROWS && !times.hasQueued();
+        return reason == LimitReason.GROWS && !queueElsewhere();
     }
 
     synchronized boolean mayGrow() {
@@ -356,7 +368,8 @@ public final class ConcurrencyLimit {
         // Only half of the way, because the next steps come before its calls have allocated.
         long leap = onlyWait ? Math.min(4L * calls, heap.surelyFitting() / 2) : 0;
         int most = Math.min(
-                heap.withoutNewest(fitting), times.expectsEnds(now - silentSinceNanos) ? times.supported() : fitting);
+                heap.withoutNewest(fitting),
+                !isSizedByUser && times.expectsEnds(now - silentSinceNanos) ? times.supported() : fitting);
         if (most > calls) {
             raise((int) Math.min(most, Math.max(leap, calls + 1L + calls / 4)), now);
         }

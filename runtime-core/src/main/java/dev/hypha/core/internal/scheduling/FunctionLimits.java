@@ -24,6 +24,7 @@ public final class FunctionLimits<C> {
     private final Effects<C> effects;
     final Set<FunctionProfile> limited = new LinkedHashSet<>();
     private boolean slowStart = true;
+    private boolean hasOwnConcurrency;
 
     FunctionLimits(int processors, Readings readings, Effects<C> effects) {
         this.processors = processors;
@@ -36,12 +37,17 @@ public final class FunctionLimits<C> {
         slowStart = enabled;
     }
 
+    /// Notes that the user has lowered the node's `concurrency`, which makes it a pool of that size.
+    public void noteOwnConcurrency() {
+        hasOwnConcurrency = true;
+    }
+
     boolean arePassedBy(Needs needs) {
         return !slowStart || needs.hasMaxPerNode();
     }
 
     boolean admit(Ticket<C> ticket, long now) {
-        return !ticket.needsTurn() || watch(ticket.function, now).turns.admit(ticket, now);
+        return !ticket.needsTurn() || turnsOf(ticket, now).admit(ticket, now);
     }
 
     /// How many calls of a line wait only until their limit has grown. They keep their slots from later calls.
@@ -52,8 +58,14 @@ public final class FunctionLimits<C> {
     /// Gives a call a turn, if its function has a limit.
     public void grant(Ticket<C> ticket, long now) {
         if (ticket.turn == null && ticket.needsTurn()) {
-            watch(ticket.function, now).turns.grant(ticket, now);
+            turnsOf(ticket, now).grant(ticket, now);
         }
+    }
+
+    private Turns turnsOf(Ticket<C> ticket, long now) {
+        ticket.function.limit.isSizedByUser =
+                hasOwnConcurrency || !ticket.needs.resources().isEmpty();
+        return watch(ticket.function, now).turns;
     }
 
     /// Adjusts the limit of a function from now on, until its calls have ended.

@@ -33,6 +33,11 @@ public record ProgramLoad(List<Program> programs, boolean isFirst, boolean isBus
         if (isFirst || runnable >= processors || used > BUSY * processors || (isBusy && used > IDLE * own.size())) {
             return Readings.Programs.USE_ALL_PROCESSORS;
         }
+        return judgeMemory();
+    }
+
+    /// The same for calls whose number the user has chosen, so that they may share the processors.
+    public Readings.Programs judgeMemory() {
         return hasMemory ? Readings.Programs.HAVE_ROOM : Readings.Programs.USE_ALL_MEMORY;
     }
 }

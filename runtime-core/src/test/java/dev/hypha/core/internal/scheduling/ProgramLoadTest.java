@@ -21,6 +21,7 @@ class ProgramLoadTest {
         assertEquals(Programs.USE_ALL_PROCESSORS, load.judge(child -> child <= 2, 2));
         assertEquals(Programs.EXCEED_PROCESSORS, load.judge(child -> child <= 2, 1));
         assertEquals(Programs.HAVE_ROOM, load.judge(child -> child > 2, 2));
+        assertEquals(Programs.HAVE_ROOM, load.judgeMemory());
     }
 
     @Test

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What holds for every workload, on batches that a seed draws. Times are virtual milliseconds.
 class QueueLawsTest {
+    private static final int HEAP_MEGABYTES = 1_000;
     private static final Needs LICENCE = Needs.of(Map.of("licence", 1L));
 
     static IntStream seeds() {
@@ -44,30 +45,48 @@ class QueueLawsTest {
         return steps.subList(0, random.nextInt(2, 6)).toArray(Step[]::new);
     }
 
-    private static int mostAtOnce(int slots, Needs needs, Step... steps) {
+    private static int mostMegabytes(int slots, Needs needs, Step... steps) {
         SimulatedWorker worker = new SimulatedWorker(2, slots);
         Function function = new Function();
         worker.needs = needs;
         worker.spawn(function, 150, steps);
         worker.finish();
-        return function.mostAtOnce;
+        return worker.mostMegabytes;
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aLowerLimitOrADeclaredNeedNeverLetsMoreCallsRun(int seed) {
+    void aLowerLimitOrADeclaredNeedStillSparesTheHeap(int seed) {
         Random random = new Random(seed);
         Step[] steps = steps(random);
-        int plain = mostAtOnce(10_000, Needs.SLOT, steps);
+        int allowed = Math.max(HEAP_MEGABYTES, mostMegabytes(10_000, Needs.SLOT, steps));
         for (int slots : new int[] {9_999, 1_000, 200, random.nextInt(1, 100)}) {
-            assertTrue(mostAtOnce(slots, Needs.SLOT, steps) <= Math.min(slots, plain), slots + " slots");
+            assertTrue(mostMegabytes(slots, Needs.SLOT, steps) <= allowed, slots + " slots");
         }
         for (Needs needs : List.of(
                 LICENCE,
                 Needs.of(Map.of(NeedResources.MEMORY, random.nextLong(1, 50) << 20)),
                 Needs.of(Map.of(NeedResources.PROCESSORS, 1L)))) {
-            assertTrue(mostAtOnce(10_000, needs, steps) <= plain, needs::toString);
+            assertTrue(mostMegabytes(10_000, needs, steps) <= allowed, needs::toString);
         }
+    }
+
+    /// As a pool does, although the calls queue for ten connections, so that more of them only wait longer.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLowerLimitOrADeclaredNeedIsFilledInTheOrderOfSpawning(boolean byResource) {
+        SimulatedWorker worker = new SimulatedWorker(2, byResource ? 10_000 : 100);
+        worker.needs = byResource ? Needs.of(Map.of("licence", 10L)) : Needs.SLOT;
+        Function function = new Function();
+        List<SimulatedWorker.Call> calls = worker.spawn(function, 2_000, new Queries(50));
+
+        while (calls.getLast().ticket.state == Ticket.State.WAITING) {
+            worker.pass(10);
+            assertTrue(calls.stream()
+                    .dropWhile(each -> each.ticket.state != Ticket.State.WAITING)
+                    .allMatch(each -> each.ticket.state == Ticket.State.WAITING));
+        }
+        assertTrue(function.running >= 90, () -> function.running + " run at the end");
     }
 
     /// Two groups that each meet would otherwise get a part of the node, and wait for ever.
@@ -103,7 +122,12 @@ class QueueLawsTest {
 
     @Test
     void maxPerNodeDeclaresTheNumberItself() {
-        assertEquals(70, mostAtOnce(10_000, Needs.of(Map.of(NeedResources.limitOf("work"), 70L)), new Queries(20)));
+        SimulatedWorker worker = new SimulatedWorker(2);
+        Function function = new Function();
+        worker.needs = Needs.of(Map.of(NeedResources.limitOf("work"), 70L));
+        worker.spawn(function, 150, new Queries(20));
+        worker.finish();
+        assertEquals(70, function.mostAtOnce);
     }
 
     /// The node may spend a hundredth of a deadline, and a tick, to see what the first calls need.

@@ -120,6 +120,9 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
                 this,
                 this,
                 _ -> true);
+        if (slots < 10_000) {
+            queue.limits.noteOwnConcurrency();
+        }
     }
 
     long now() {
