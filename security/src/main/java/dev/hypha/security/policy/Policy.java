@@ -102,6 +102,15 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
         return rules.stream().mapToInt(Rule::version).max().orElse(1);
     }
 
+    /// Whether a rule has a version, `owners`, `signals`, `only-as-step-of` or `paths`.
+    ///
+    /// @return false if releases before those fields can read the policy
+    public boolean hasConditions() {
+        return rules.stream()
+                .anyMatch(each -> Condition.functionsIn(each.functions()).size()
+                        < each.functions().size());
+    }
+
     /// Builds a policy in code.
     public static final class Builder {
         private final List<Rule> rules = new ArrayList<>();

@@ -44,7 +44,9 @@ final class AuditLog {
         warnings.warn(
                 denial.rule(),
                 NodeLog.oneLine("HYP-AUTH-009 a policy with 'version: 2' would refuse this: " + denial.message()
-                        + ". If it is meant, add the rule " + denial.rule()));
+                        + (denial.isByRule()
+                                ? ". Without a version, that rule does not concern this request; add the version if it should"
+                                : ". If it is meant, add the rule " + denial.rule())));
     }
 
     private static String request(List<Identity> callers, Action action) {

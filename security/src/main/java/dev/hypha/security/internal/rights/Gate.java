@@ -11,6 +11,7 @@ import dev.hypha.security.policy.PolicyAuthorizer;
 import dev.hypha.security.policy.Rule;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// Callers are a chain, of which each identity must have each right. The empty chain is the node's own program, which
 /// may do everything.
 public final class Gate {
+    private static final Set<Permission> DONE_BY_WORK = Set.of(Permission.CALL, Permission.DRAIN);
+
     private final Authorizer authorizer;
     private final Supplier<Access.Target> here;
     private final Supplier<Identity> self;
@@ -174,10 +177,26 @@ public final class Gate {
         return new Access(choice.permission(), caller, choice.function(), here.get());
     }
 
-    /// A program's own authorizer has no version, and may name a rule for all that it does not know.
+    /// Whether a request may do without a right that it did not take before policies had a version. A program's own
+    /// authorizer has no version, and may name a rule for all that it does not know.
     private boolean isExcused(Denial denial, Need need) {
-        return !(authorizer instanceof PolicyAuthorizer it)
-                || (it.policy().version() < Policy.VERSION && (need.standsIn() || !denial.isByRule()));
+        if (!(authorizer instanceof PolicyAuthorizer it)) {
+            return true;
+        }
+        Policy policy = it.policy();
+        return policy.version() < Policy.VERSION
+                && (need.standsIn() || !denial.isByRule() || !meansRequest(policy, denial, need));
+    }
+
+    /// Whether the denials of a policy without a version hold for a request. They were written for the requests that
+    /// took the right then, unless the policy has newer fields. But no work may do what a rule denies its owner.
+    private boolean meansRequest(Policy policy, Denial denial, Need need) {
+        Identity caller = denial.access().caller();
+        return policy.hasConditions()
+                || need.choices().stream()
+                        .filter(each -> DONE_BY_WORK.contains(each.permission()))
+                        .map(each -> policy.decide(access(caller, each), each.details()))
+                        .anyMatch(each -> !each.allowed() && !each.rule().isEmpty());
     }
 
     private boolean isAuditMode() {

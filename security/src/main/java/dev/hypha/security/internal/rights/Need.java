@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 ///
 /// @param choices any one of them is enough; [#NOTHING] has none
 /// @param former what was enough before policies had a version. A policy without one accepts it with a warning,
-///     unless a rule denies one of the choices
+///     unless the [Gate] finds that one of its rules is meant to deny the request
 /// @param standsIn whether the permission only stands in for a right that no rule can name. A policy without a version
 ///     that denies it has meant something else, so the former right is enough even then
 public record Need(List<Choice> choices, Optional<Need> former, boolean standsIn) {

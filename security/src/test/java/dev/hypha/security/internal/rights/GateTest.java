@@ -1,5 +1,6 @@
 package dev.hypha.security.internal.rights;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -154,15 +155,41 @@ class GateTest {
         }
     }
 
-    @Test
-    void withoutAVersionAnExplicitRuleAndTheFormerRightStillRefuse() {
-        Gate gate = gate(teams(1).deny(
+    private static Policy.Builder denyingCancel() {
+        return teams(1).deny(
                         "no",
-                        rule -> rule.principals(ORDERS.uri()).functions("*").permissions(Permission.CANCEL)));
+                        rule -> rule.principals(ORDERS.uri()).functions("*").permissions(Permission.CANCEL));
+    }
 
-        assertTrue(gate.admit(List.of(ORDERS), PAUSE).orElseThrow().endsWith("the rule 'no' applies"));
+    @Test
+    void withoutAVersionOnlyTheFormerRightDecides() {
+        Gate gate = gate(denyingCancel());
+
         assertTrue(gate.admit(List.of(STRANGER), PAUSE).orElseThrow().contains("may not call shop.serve"));
         assertEquals(List.of(), warnings.warnings());
+        assertEquals(Optional.empty(), gate.admit(List.of(ORDERS), PAUSE));
+        assertHas(warnings.warnings().getFirst(), "HYP-AUTH-009", "the rule 'no' applies", "add the version");
+    }
+
+    @Test
+    void aPolicyWithANewerFieldMeansItsDenialsForTheNewerRights() {
+        Gate gate = gate(denyingCancel()
+                .allow(
+                        "approvals",
+                        rule -> rule.principals(PAYROLL.uri()).functions(SERVE).signals("approval")));
+
+        assertTrue(gate.admit(List.of(ORDERS), PAUSE).orElseThrow().endsWith("the rule 'no' applies"));
+    }
+
+    @Test
+    void noWorkMayDoWhatARuleDeniesItsOwner() {
+        Gate gate =
+                gate(teams(1).deny("no", rule -> rule.principals(ORDERS.uri()).permissions(Permission.DRAIN)));
+        Action plan = Action.change("submit", "a plan that drains")
+                .needs(Need.of(Permission.DRAIN, Access.SOME_FUNCTION).formerly(Need.NOTHING));
+
+        assertFalse(gate.allows(List.of(ORDERS), plan));
+        assertTrue(gate.allows(List.of(PAYROLL), plan));
     }
 
     @Test
