@@ -105,7 +105,7 @@ public final class ClusterRun {
 
     /// Writes the graph to a folder that is named after the run, unless that exists.
     private Path store(Path folder, String key, GraphSource graph) throws IOException {
-        Path draft = StoreFiles.createFolder(folder.resolve("." + UUID.randomUUID()));
+        Path draft = StoreFiles.createFolderWithin(folder.resolve("." + UUID.randomUUID()));
         try {
             long hash = StableHash.of(key + " " + algorithm + new TreeMap<>(parameters) + execution + graph.directed())
                     + write(graph, draft);

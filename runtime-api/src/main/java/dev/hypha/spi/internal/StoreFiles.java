@@ -1,6 +1,7 @@
 package dev.hypha.spi.internal;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
@@ -11,9 +12,11 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the files and folders of stores, which hold arguments, results and state, so that they are closed to users
-/// outside their group. What exists keeps its mode.
+/// outside their group. What exists keeps its mode, and a store that is open to others stays so as it grows.
 ///
 /// The `umask` decides about the group, because users and containers share stores through one. If it lets even others
 /// write, stores stay open: that is how users without a common group share them.
@@ -22,19 +25,52 @@ public final class StoreFiles {
 
     private StoreFiles() {}
 
-    /// Creates a folder unless it exists. Missing parents get the usual mode, because a job's output may be there too.
+    /// Creates the top folder of a store unless it exists. Missing parents get the usual mode, because a job's output
+    /// may be there too.
     public static Path createFolder(Path folder) throws IOException {
         return AtomicFiles.createFolders(folder, attributes(folder, "rwxrwxrwx"));
     }
 
-    /// Creates a file, and opens it for writing.
+    /// Creates a folder within a store unless it exists. It is open to others if its parent and a folder in that are.
+    /// The parent alone shows nothing: `mkdir` and mounted volumes leave it open.
+    public static Path createFolderWithin(Path folder) throws IOException {
+        if (Files.isDirectory(folder)) {
+            return folder;
+        }
+        @Nullable Path parent = folder.toAbsolutePath().getParent();
+        return parent != null && isOpen(parent) && hasOpenFolder(parent)
+                ? AtomicFiles.createFolders(folder)
+                : createFolder(folder);
+    }
+
+    private static boolean hasOpenFolder(Path folder) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(Files::isDirectory).anyMatch(StoreFiles::isOpen);
+        } catch (IOException | UncheckedIOException e) {
+            return false;
+        }
+    }
+
+    private static boolean isOpen(Path path) {
+        try {
+            return AtomicFiles.isPosix(path)
+                    && Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_READ);
+        } catch (IOException e) {
+            return false; // creating something there reports the cause
+        }
+    }
+
+    /// Creates a file in a folder of [#createFolderWithin], and opens it for writing. It is as open as that folder.
     ///
     /// @throws java.nio.file.FileAlreadyExistsException if it exists
     public static FileChannel createFile(Path file, OpenOption... more) throws IOException {
         Set<OpenOption> options = new HashSet<>(List.of(more));
         options.add(StandardOpenOption.CREATE_NEW);
         options.add(StandardOpenOption.WRITE);
-        return FileChannel.open(file, options, attributes(file, AtomicFiles.USUAL));
+        @Nullable Path folder = file.toAbsolutePath().getParent();
+        return folder != null && isOpen(folder)
+                ? FileChannel.open(file, options)
+                : FileChannel.open(file, options, attributes(file, AtomicFiles.USUAL));
     }
 
     /// What closes a new file or folder.

@@ -96,7 +96,7 @@ final class UnitFolder {
         if (!lock.isOpen()) {
             throw new IOException("the node is closed");
         }
-        return StoreFiles.createFolder(root.resolve(name));
+        return StoreFiles.createFolderWithin(root.resolve(name));
     }
 
     UnitException trouble(IOException cause) {
