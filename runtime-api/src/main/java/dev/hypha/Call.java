@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <R> the type of the result; `Void` for a function without one
 public final class Call<R> {
+    private static final RetryRules NO_RETRIES = RetryRules.of(RetryPolicy.NEVER);
+
     private final FunctionDescriptor<?, R> function;
     private final Object arguments;
     private final CallOptions options;
@@ -54,7 +56,15 @@ public final class Call<R> {
     /// @return the new call
     public Call<R> on(Placement placement) {
         Objects.requireNonNull(placement, "placement");
-        return with(options.withPlacement(placement.withNeedsOf(placement(), function.name())));
+        CallOptions placed = options.withPlacement(placement.withNeedsOf(placement(), function.name()));
+        return new Call<>(function, arguments, placed, notes.withPlacement());
+    }
+
+    /// Whether [#on] was used, even with [Placement#ANY]. For runtimes.
+    ///
+    /// @return false if a workflow that continues as this call keeps its placement
+    public boolean hasPlacement() {
+        return notes.placed();
     }
 
     /// The same call, which keeps this many processors busy, whatever its function declares. It runs only on a
@@ -186,6 +196,13 @@ public final class Call<R> {
         return new Call<>(function, arguments, options.withRetry(rules.policy()), notes.withRetries(rules));
     }
 
+    /// Whether `retrying` was used, even with [RetryPolicy#NEVER]. For runtimes.
+    ///
+    /// @return false if a workflow that continues as this call keeps its retries
+    public boolean hasRetries() {
+        return notes.retries().isPresent();
+    }
+
     /// The same call with a priority: among the calls that wait on one node, the one with the highest priority
     /// starts first. A child without a priority of its own has that of its parent.
     ///
@@ -293,7 +310,7 @@ public final class Call<R> {
     ///
     /// @return the rules, those of [RetryPolicy#NEVER] by default
     public RetryRules retries() {
-        return notes.retries();
+        return notes.retries().orElse(NO_RETRIES);
     }
 
     /// The nodes on which the call may run. Its needs are among the required resources.

@@ -8,21 +8,23 @@ import java.util.Optional;
 /// `CallOptions`, so none can be added there.
 ///
 /// @param name the name that the caller gave the call, or empty
-/// @param retries the retry rules; the options contain only their policy
+/// @param retries the retry rules that the caller has set, or empty; the options contain only their policy
+/// @param placed whether the caller has set a placement, which may be [Placement#ANY]
 /// @param prioritized whether the caller has set a priority, which may be 0
 /// @param unit the unit of code in which the call runs, or empty
 /// @param timeLimit the limit of each attempt that the caller has set, or empty
 record CallNotes(
         Optional<String> name,
-        RetryRules retries,
+        Optional<RetryRules> retries,
+        boolean placed,
         boolean prioritized,
         Optional<String> unit,
         Optional<Duration> timeLimit) {
     /// The longest name, in characters; longer names are cut.
     static final int NAME_LENGTH_MAX = 256;
 
-    static final CallNotes NONE = new CallNotes(
-            Optional.empty(), RetryRules.of(RetryPolicy.NEVER), false, Optional.empty(), Optional.empty());
+    static final CallNotes NONE =
+            new CallNotes(Optional.empty(), Optional.empty(), false, false, Optional.empty(), Optional.empty());
 
     private static final String CUT = "…";
 
@@ -31,23 +33,27 @@ record CallNotes(
         if (line.isEmpty()) {
             throw new IllegalArgumentException("the name of a call must not be blank, was \"" + changed + "\"");
         }
-        return new CallNotes(Optional.of(line), retries, prioritized, unit, timeLimit);
+        return new CallNotes(Optional.of(line), retries, placed, prioritized, unit, timeLimit);
     }
 
     CallNotes withRetries(RetryRules changed) {
-        return new CallNotes(name, changed, prioritized, unit, timeLimit);
+        return new CallNotes(name, Optional.of(changed), placed, prioritized, unit, timeLimit);
+    }
+
+    CallNotes withPlacement() {
+        return placed ? this : new CallNotes(name, retries, true, prioritized, unit, timeLimit);
     }
 
     CallNotes withPriority() {
-        return new CallNotes(name, retries, true, unit, timeLimit);
+        return new CallNotes(name, retries, placed, true, unit, timeLimit);
     }
 
     CallNotes withUnit(String changed) {
-        return new CallNotes(name, retries, prioritized, Optional.of(UnitNames.checked(changed)), timeLimit);
+        return new CallNotes(name, retries, placed, prioritized, Optional.of(UnitNames.checked(changed)), timeLimit);
     }
 
     CallNotes withTimeLimit(Duration changed) {
-        return new CallNotes(name, retries, prioritized, unit, Optional.of(changed));
+        return new CallNotes(name, retries, placed, prioritized, unit, Optional.of(changed));
     }
 
     /// Makes the name a single line, because logs and tables show it in one line.

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Random;
 
 /// The durable calls of a cluster: the same [Call] as for `spawn`, stored before it runs. Thread safe.
 ///
@@ -225,6 +226,30 @@ public interface Durable extends Submitter {
         throw new UnsupportedOperationException("publish");
     }
 
+    /// Reads the store's clock, which the clock of a test moves too. Every run gets the same answer.
+    ///
+    /// ```java
+    /// boolean wrong = Instant.now().isAfter(validUntil); // may differ in the next run
+    /// boolean right = Durable.current().now("offer").isAfter(validUntil);
+    /// ```
+    ///
+    /// @param name 1 to 256 characters, one for each place in the code. A loop may use it again, for a new reading
+    /// @return the time at which the first run came here, in whole milliseconds
+    /// @throws DurableException if the current function is not durable and idempotent
+    default Instant now(String name) {
+        throw new UnsupportedOperationException("now");
+    }
+
+    /// Gives random numbers that are the same in every run. They are not for secrets, nor for unique ids: see
+    /// [#idempotencyKey].
+    ///
+    /// @param name 1 to 256 characters, one for each place in the code. A loop may use it again, for other numbers
+    /// @return a generator whose seed is stored; use it only on the workflow's thread
+    /// @throws DurableException if the current function is not durable and idempotent
+    default Random random(String name) {
+        throw new UnsupportedOperationException("random");
+    }
+
     /// Marks changed code, so that it does not apply to the past. The first answer for a name holds until the
     /// workflow ends or continues as new. In a loop, put the number of the turn into the name. A run that begins
     /// before the checkpoint after which the answer was true gets false until it is there.
@@ -240,12 +265,12 @@ public interface Durable extends Submitter {
     /// key, its options, its [refusal of cancels][#refuseCancel], its published values and its unread messages and
     /// signals, and `join` gets the result of the last call. Its steps and waits are deleted.
     ///
-    /// A cancel still runs its compensations until the next run begins a step, a wait or a request. So that run can
-    /// store them again first, under the same names, and leaves no gap.
+    /// Its compensations are deleted too. The next run can store them again first, and leaves no gap: a cancel
+    /// waits until that run begins a step, a wait or a request, for at most `durable.cancel-delay`.
     ///
     /// @param <R> the type of the result
     /// @param next a call of the same function or of an overload, with the state as arguments. An option that it
-    ///     sets replaces the current one
+    ///     sets replaces the current one, also `Placement.ANY` or `RetryPolicy.NEVER`
     /// @return never: an `Error` unwinds the function
     /// @throws InterruptedException if the current call is stopped; let it escape
     default <R> R continueAsNew(Call<R> next) throws InterruptedException {

@@ -1,5 +1,7 @@
 package dev.hypha.durable;
 
+import dev.hypha.spi.internal.RuntimeClosed;
+
 /// A request about durable calls was refused, or could not be carried out. The failure of a call itself is a
 /// [dev.hypha.Failure]. The message begins with the code, and says what to do.
 public final class DurableException extends RuntimeException {
@@ -33,6 +35,9 @@ public final class DurableException extends RuntimeException {
         super(code + " " + message);
         this.kind = kind;
         this.code = code;
+        if (code.equals(RuntimeClosed.CODE)) {
+            initCause(new RuntimeClosed());
+        }
     }
 
     /// What kind of remedy there is.

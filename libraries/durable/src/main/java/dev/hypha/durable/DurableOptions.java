@@ -133,12 +133,21 @@ public final class DurableOptions {
         return with("durable.strict-signals", true);
     }
 
-    /// The same options with `durable.strict-replay`: a replay is blocked, instead of warned of, if it gives a message
-    /// another reply, or continues as new before the step at which it stands.
+    /// The same options with `durable.strict-replay`: a replay that differs from its history is blocked also if its
+    /// code is unchanged, if it only gives a message another reply, or if it continues as new before the step at
+    /// which it stands.
     ///
     /// @return the new options
     public DurableOptions strictReplay() {
         return with("durable.strict-replay", true);
+    }
+
+    /// The same options with `durable.lenient-replay`: changed code that leaves messages, steps or markers of its
+    /// history behind gets a warning, and is not blocked.
+    ///
+    /// @return the new options
+    public DurableOptions lenientReplay() {
+        return with("durable.lenient-replay", true);
     }
 
     /// The same options with `durable.store-exception-fields`.

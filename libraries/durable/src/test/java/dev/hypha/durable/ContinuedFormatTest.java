@@ -76,8 +76,9 @@ class ContinuedFormatTest extends WithWorkers {
     void eachRowKeepsItsMeaning(Path fixture) throws Exception {
         restore(fixture);
         setClock(BEGIN.plus(ofHours(1)));
+        settings = DurableOptions::strictReplay; // these histories do not show that their code has changed
         start();
-        assertTrue(durable.cancel("rental"));
+        assertTrue(durable.operator().forceCancel("rental"));
         awaitStarts("free the machine", 1);
         assertEquals(List.of("free the disk", "free the machine"), scripts.starts());
 

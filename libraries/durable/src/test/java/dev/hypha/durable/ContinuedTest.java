@@ -8,12 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.Call;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.testkit.internal.Await;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +57,7 @@ class ContinuedTest extends WithWorkers {
     }
 
     @Test
-    void aCancelOfTheQueuedRunUndoesAllInOrder() throws Exception {
+    void aForcedCancelOfARunThatCannotBeginUndoesAllInOrder() throws Exception {
         start();
         scripts.define("rental", () -> {
             undo("machine");
@@ -68,28 +72,129 @@ class ContinuedTest extends WithWorkers {
         });
         Await.until(() -> database.count("$waits WHERE kind = 'continued'") == 1);
 
+        String rental = describe("id").steps().getFirst().status().id();
         assertTrue(durable.cancel("id"));
+        awaitReason(rental, "it is cancelled, and runs once more");
+
+        assertTrue(durable.operator().forceCancel(rental));
         assertEquals(List.of("undo disk", "undo machine", "undo account"), undone());
     }
 
-    @Test
-    void aCompensationThatIsStoredAgainRunsOnceAndInItsPlace() throws Exception {
-        start();
-        CountDownLatch isHalfway = new CountDownLatch(1);
+    /// Begins a rental whose next run stores only one of two compensations again, after it has passed a gate.
+    private void rent(Callable<?> month, Callable<?> gate) {
         scripts.define("next", () -> {
+            var _ = gate.call();
             durable.compensate("machine", once("undo new machine"));
-            isHalfway.countDown();
-            return new CompletableFuture<String>().get();
+            return step("use");
         });
         submitParent("id", () -> {
             undo("machine");
             undo("disk");
+            var _ = month.call();
             return durable.continueAsNew(repeatable("next"));
         });
-        isHalfway.await();
+        awaitStarts("id", 1);
+    }
+
+    private void assertOnlyTheNewCompensationRuns() {
+        awaitState("id", CallState.CANCELLED);
+        assertEquals(List.of("undo new machine"), undone());
+        assertEquals(0, scripts.starts("use"));
+    }
+
+    private void awaitDeliveredCancel() {
+        Await.until(() -> database.count("$notices") == 0);
+    }
+
+    @Test
+    void aCancelLetsTheQueuedRunStoreItsCompensationsAgain() {
+        start();
+        CompletableFuture<String> isPaused = new CompletableFuture<>();
+        rent(isPaused::get, () -> "");
+        durable.operator().pause("*");
+        isPaused.complete("");
+        Await.until(() -> database.count("$waits WHERE kind = 'continued'") == 1);
 
         assertTrue(durable.cancel("id"));
-        assertEquals(List.of("undo disk", "undo new machine"), undone());
+        durable.operator().resume("*");
+        assertOnlyTheNewCompensationRuns();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCancelWaitsForARunThatHasNotBegunAStep(boolean crashes) throws Exception {
+        start();
+        CompletableFuture<String> gate = new CompletableFuture<>();
+        rent(() -> "", gate::get);
+        awaitStarts("next", 1);
+
+        assertTrue(durable.cancel("id"));
+        awaitDeliveredCancel();
+        if (crashes) {
+            crashAndRestart();
+            awaitStarts("next", 2);
+        }
+        gate.complete("");
+        assertOnlyTheNewCompensationRuns();
+    }
+
+    @Test
+    void aCancelDoesNotWaitForEver() {
+        configure("durable.cancel-delay", "100ms");
+        start();
+        rent(() -> "", new CompletableFuture<String>()::get);
+        awaitStarts("next", 1);
+
+        try (Warnings log = new Warnings()) {
+            assertTrue(durable.cancel("id"));
+            awaitState("id", CallState.CANCELLED);
+            assertHas(log.text(), "HYP-DUR-047 the workflow 'id'", "100ms", "durable.cancel-delay");
+        }
+        assertEquals(List.of(), undone());
+    }
+
+    private void configure(String key, String value) {
+        settings = _ -> {
+            Map<String, String> keys = new HashMap<>(database.keys());
+            keys.put(key, value);
+            return DurableOptions.of(keys);
+        };
+    }
+
+    /// The options with which a call in the office, and with retries, continues.
+    private String continuedAs(UnaryOperator<Call<String>> next) {
+        start(
+                10,
+                nodes -> nodes.node(
+                        "office", node -> node.label("site", "office").resource("scanner", 1)));
+        scripts.define("first", () -> durable.continueAsNew(next.apply(repeatable("second"))));
+        scripts.define("second", () -> signal("go"));
+        durable.submit(
+                "id",
+                repeatable("first")
+                        .on(Placement.selecting("site=office").requiring("scanner", 1))
+                        .maxPerNode(7)
+                        .named("ann")
+                        .retrying(RetryPolicy.upTo(4)));
+        awaitRest("id", "'go'");
+        return describe("id").options();
+    }
+
+    @Test
+    void aNeutralOptionCountsAsSet() {
+        String options = continuedAs(next -> next.on(Placement.ANY).retrying(RetryPolicy.NEVER));
+
+        assertHas(options, "named ann", "7");
+        assertFalse(options.matches(".*(office|scanner|attempts).*"), options);
+    }
+
+    @Test
+    void aWorkerMayKeepOnlyTheRetries() {
+        configure("durable.keep-options", "false");
+        String options = continuedAs(next -> next);
+
+        assertHas(options, "4 attempts");
+        assertFalse(options.matches(".*(office|scanner|ann|7).*"), options);
     }
 
     @ParameterizedTest

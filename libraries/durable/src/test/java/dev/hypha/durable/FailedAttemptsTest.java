@@ -106,6 +106,7 @@ class FailedAttemptsTest extends WithWorkers {
     /// The history is that of a rollback, after which both branches would run.
     @Test
     void aRetryFromTheTopMustAskForTheMarkerOfTheFailedBranch() throws Exception {
+        settings = DurableOptions::strictReplay; // UnchangedCodeTest has the warning
         start();
         AtomicBoolean isBroken = new AtomicBoolean(true);
         submitRetrying(() -> alerting(false, isBroken));

@@ -24,9 +24,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +55,19 @@ class GuideTest {
         return approval.isEmpty()
                 ? "expired"
                 : durable.step("pay", BillingCalls.payBack(bill)).join();
+    }
+
+    @DistributedFunction(idempotent = true)
+    static String remind(Instant deadline) throws InterruptedException {
+        Durable durable = Durable.current();
+        Random jitter = durable.random("jitter");
+        for (int turn = 0; durable.now("deadline").isBefore(deadline); turn++) {
+            if (durable.await("paid " + turn, Boolean.class, ofHours(24 + jitter.nextInt(4)))
+                    .isPresent()) {
+                return "paid";
+            }
+        }
+        return "overdue";
     }
 
     static boolean isPaid(Durable durable, int cents) throws InterruptedException {
@@ -163,6 +178,22 @@ class GuideTest {
     private static void insert(Connection connection, Order order) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE orders AS SELECT " + order.id() + " AS id");
+        }
+    }
+
+    @Test
+    void aReminderEndsAtItsDeadline() throws Exception {
+        try (LocalRuntime runtime =
+                LocalRuntime.builder().functions(new GuideTestCatalogue()).start()) {
+            Durable durable = Durable.start(runtime, DurableOptions.sqlite(folder.resolve("calls.db")));
+            durable.submit("late", GuideTestCalls.remind(Instant.EPOCH));
+            durable.submit("early", GuideTestCalls.remind(Instant.parse("2999-01-01T00:00:00Z")));
+            durable.signal("early", "paid 0", true);
+
+            assertEquals(
+                    "overdue", durable.find("late", String.class).orElseThrow().join());
+            assertEquals(
+                    "paid", durable.find("early", String.class).orElseThrow().join());
         }
     }
 

@@ -6,13 +6,18 @@ import java.time.Month;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Functions that run what a test has registered under a name, and count their starts.
 public final class Scripts {
+    /// Workers cannot see that a script is replaced. To them, this is what a deployment has changed.
+    private static volatile String edition = "";
+
     private final Map<String, Callable<String>> bodies = new ConcurrentHashMap<>();
     private final List<String> starts = new CopyOnWriteArrayList<>();
 
@@ -20,7 +25,9 @@ public final class Scripts {
     public record Position(int done) {}
 
     void define(String name, Callable<String> body) {
-        bodies.put(name, body);
+        if (bodies.put(name, body) != null) {
+            edition = UUID.randomUUID().toString();
+        }
     }
 
     List<String> starts() {
@@ -32,6 +39,7 @@ public final class Scripts {
     }
 
     private String run(String name) throws Exception {
+        Objects.requireNonNull(edition);
         starts.add(name);
         return bodies.getOrDefault(name, () -> name + " done").call();
     }

@@ -4,6 +4,7 @@ import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.DurableOptions;
 import dev.hypha.durable.WorkflowCheck;
 import dev.hypha.durable.WorkflowCheck.Result;
 import dev.hypha.durable.WorkflowCheck.Verdict;
@@ -70,6 +71,9 @@ final class CheckCommand extends DurableCommand.Reading {
     @Option(names = "--strict-replay", description = "Block what workers with durable.strict-replay block.")
     private boolean isStrict;
 
+    @Option(names = "--lenient-replay", description = "Only warn of what workers with durable.lenient-replay warn of.")
+    private boolean isLenient;
+
     /// @param leftOut the ids of the calls that could not be exported
     private record Report(List<Result> calls, List<String> leftOut) {}
 
@@ -119,7 +123,7 @@ final class CheckCommand extends DurableCommand.Reading {
         settings.forEach(builder::setting);
         List<Result> results = new ArrayList<>();
         try (LocalRuntime newCode = (runsSetups ? builder.setupsOnClassPath() : builder).start();
-                WorkflowCheck check = WorkflowCheck.start(newCode, it -> isStrict ? it.strictReplay() : it)) {
+                WorkflowCheck check = WorkflowCheck.start(newCode, this::withReplayRule)) {
             Report report = new Report(results, source.replay(check, results::add));
             print(report, () -> describe(report));
             if (!report.leftOut.isEmpty() || results.stream().anyMatch(this::fails)) {
@@ -158,5 +162,10 @@ final class CheckCommand extends DurableCommand.Reading {
 
     private static String nameOf(Verdict verdict) {
         return verdict.name().toLowerCase(Locale.ROOT);
+    }
+
+    private DurableOptions withReplayRule(DurableOptions options) {
+        DurableOptions unlessStrict = isLenient ? options.lenientReplay() : options;
+        return isStrict ? options.strictReplay() : unlessStrict;
     }
 }

@@ -45,8 +45,8 @@ final class DurableStoreWatch {
 
     private Duration look() {
         // An application with another kind of database may have the library, and never use it.
-        Optional<DurableException> problem = DurableHooks.storeProblem(runtime)
-                .filter(it -> !String.valueOf(it.getMessage()).contains("cannot be stored in"));
+        Optional<DurableException> problem =
+                DurableHooks.storeProblem(runtime).filter(it -> !DurableHooks.isOfOtherDatabase(it));
         runtime.reportStore(
                 problem.map(it -> new ManagedRuntime.StoreProblem(String.valueOf(it.getMessage()), isOfSetUp(it))));
         if (problem.isEmpty()) {

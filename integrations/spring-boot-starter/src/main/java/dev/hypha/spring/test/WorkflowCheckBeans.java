@@ -66,10 +66,14 @@ final class WorkflowCheckBeans {
         return WorkflowCheck.start(node.runtime(), lenient -> asStrictAs(keys, lenient));
     }
 
-    private static DurableOptions asStrictAs(Map<String, String> keys, DurableOptions lenient) {
-        DurableOptions options =
-                Boolean.parseBoolean(keys.get("durable.strict-signals")) ? lenient.strictSignals() : lenient;
-        return Boolean.parseBoolean(keys.get("durable.strict-replay")) ? options.strictReplay() : options;
+    private static DurableOptions asStrictAs(Map<String, String> keys, DurableOptions plain) {
+        DurableOptions options = isSet(keys, "durable.strict-signals") ? plain.strictSignals() : plain;
+        options = isSet(keys, "durable.lenient-replay") ? options.lenientReplay() : options;
+        return isSet(keys, "durable.strict-replay") ? options.strictReplay() : options;
+    }
+
+    private static boolean isSet(Map<String, String> keys, String flag) {
+        return Boolean.parseBoolean(keys.get(flag));
     }
 
     @Bean

@@ -2,6 +2,7 @@ package dev.hypha.durable.internal;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.store.Schema;
 import dev.hypha.durable.internal.worker.RestartCheck;
@@ -35,6 +36,11 @@ public final class DurableHooks {
     /// See [TestClock].
     public static Optional<Duration> idleTime(DistributedRuntime node) {
         return TestClock.idleTime(node);
+    }
+
+    /// Whether a problem of the store is that the application has another kind of database.
+    public static boolean isOfOtherDatabase(DurableException problem) {
+        return Errors.isUnsupported(problem);
     }
 
     /// Why a node cannot use its store now.

@@ -3,9 +3,11 @@ package dev.hypha.durable.internal;
 import static dev.hypha.spi.internal.DeclaredMetric.counter;
 import static dev.hypha.spi.internal.DeclaredMetric.gauge;
 
+import dev.hypha.durable.internal.worker.WorkflowRules;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
 import dev.hypha.spi.internal.DeclaredMetric;
+import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.Library;
 import dev.hypha.spi.internal.Section;
 import java.time.Duration;
@@ -56,7 +58,22 @@ public final class DurableLibrary implements Library {
             "durable.strict-replay",
             Kind.FLAG,
             "false",
-            "Whether a replay is blocked if a reply differs, or it continues as new before its last step.");
+            "Whether a replay that differs is blocked also with unchanged code, and for differences that may be harmless.");
+    static final DeclaredKey LENIENT_REPLAY = new DeclaredKey(
+            "durable.lenient-replay",
+            Kind.FLAG,
+            "false",
+            "Whether changed code that leaves messages, steps or markers behind only gets a warning.");
+    static final DeclaredKey CANCEL_DELAY = new DeclaredKey(
+            "durable.cancel-delay",
+            Kind.DURATION,
+            "30s",
+            "How long a cancel waits for a workflow that has continued as new to store its compensations again.");
+    static final DeclaredKey KEEP_OPTIONS = new DeclaredKey(
+            "durable.keep-options",
+            Kind.FLAG,
+            "true",
+            "Whether a workflow that continues as new keeps all its options, and not only its retries.");
     static final DeclaredKey STORE_EXCEPTION_FIELDS = new DeclaredKey(
             "durable.store-exception-fields",
             Kind.FLAG,
@@ -89,6 +106,9 @@ public final class DurableLibrary implements Library {
                 RETENTION,
                 STRICT_SIGNALS,
                 STRICT_REPLAY,
+                LENIENT_REPLAY,
+                CANCEL_DELAY,
+                KEEP_OPTIONS,
                 STORE_EXCEPTION_FIELDS);
     }
 
@@ -110,7 +130,25 @@ public final class DurableLibrary implements Library {
         if (Duration.parse(values.get(RETENTION.text())).compareTo(Duration.ofMinutes(1)) < 0) {
             section.refuseValue(RETENTION, "at least 1m");
         }
+        if (isSet(values, STRICT_REPLAY) && isSet(values, LENIENT_REPLAY)) {
+            section.refuse(LENIENT_REPLAY, "cannot be given together with durable.strict-replay; remove one");
+        }
         return values;
+    }
+
+    /// Options that ask for a strict replay win over a configuration that is lenient.
+    static WorkflowRules workflowRules(Map<String, String> settings) {
+        WorkflowRules.Replays unlessStrict =
+                isSet(settings, LENIENT_REPLAY) ? WorkflowRules.Replays.LENIENT : WorkflowRules.Replays.BY_CODE;
+        return new WorkflowRules(
+                isSet(settings, STRICT_SIGNALS),
+                isSet(settings, STRICT_REPLAY) ? WorkflowRules.Replays.STRICT : unlessStrict,
+                Durations.parse(settings.getOrDefault(CANCEL_DELAY.text(), CANCEL_DELAY.defaultText())),
+                isSet(settings, KEEP_OPTIONS));
+    }
+
+    private static boolean isSet(Map<String, String> settings, DeclaredKey flag) {
+        return Boolean.parseBoolean(settings.getOrDefault(flag.text(), flag.defaultText()));
     }
 
     private static void checkStore(Section section, Map<String, String> values) {

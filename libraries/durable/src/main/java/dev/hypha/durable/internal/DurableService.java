@@ -167,8 +167,7 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
                         .orElse(Runtime.getRuntime().maxMemory() / 4),
                 Durations.parse(setting(DurableLibrary.LEASE)),
                 Durations.parse(setting(DurableLibrary.RETENTION)),
-                Boolean.parseBoolean(setting(DurableLibrary.STRICT_SIGNALS)),
-                Boolean.parseBoolean(setting(DurableLibrary.STRICT_REPLAY)),
+                DurableLibrary.workflowRules(settings),
                 Optional.ofNullable(settings.get(DurableLibrary.STORE_EXCEPTION_FIELDS.text()))
                         .map(Boolean::valueOf)));
         worker = Optional.of(started);

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 
 /// The [Durable] of a node.
 final class NodeDurable implements Durable {
@@ -190,6 +191,16 @@ final class NodeDurable implements Durable {
     }
 
     @Override
+    public Instant now(String name) {
+        return run("now").parent().storedValues().now(name);
+    }
+
+    @Override
+    public Random random(String name) {
+        return run("random").parent().storedValues().random(name);
+    }
+
+    @Override
     public void publish(String name, Object value) throws InterruptedException {
         run("publish").parent().published().publish(name, value);
     }
@@ -198,8 +209,13 @@ final class NodeDurable implements Durable {
     public <R> R continueAsNew(Call<R> next) throws InterruptedException {
         Run run = run("continueAsNew");
         EncodedCall current = run.claim().call();
-        EncodedCall encoded =
-                OptionNote.passOn(current, KeptOptions.encode(pinnedLike(run, next), current, service.host()));
+        Call<R> pinned = pinnedLike(run, next);
+        boolean keepsOptions = run.context().rules().keepsOptions();
+        EncodedCall encoded = OptionNote.passOn(
+                current,
+                keepsOptions
+                        ? KeptOptions.withAll(pinned, current, service.host())
+                        : KeptOptions.withRetries(pinned, current, service.host()));
         // Rights go by the name, and those who wait have the type of the result.
         if (!encoded.hasNameOf(current)
                 || !NodeSubmitter.resultOf(next.function())
@@ -207,7 +223,8 @@ final class NodeDurable implements Durable {
             throw Errors.badValue("'" + run.claim().id() + "' cannot continue as " + next.function()
                     + "; give a call of " + current.kind().function() + " with the same type of result");
         }
-        throw run.parent().steps().continueAsNew(encoded, watchFor(run));
+        boolean keepsPlacement = keepsOptions && KeptOptions.keepsChoiceOfNodes(next, current);
+        throw run.parent().steps().continueAsNew(encoded, keepsPlacement, watchFor(run));
     }
 
     private Steps.Watch watchFor(Run run) {

@@ -66,8 +66,7 @@ public final class NodeWorkflowCheck implements WorkflowCheck {
                             Long.MAX_VALUE,
                             PATIENCE,
                             PATIENCE,
-                            Boolean.parseBoolean(settings.get(DurableLibrary.STRICT_SIGNALS.text())),
-                            Boolean.parseBoolean(settings.get(DurableLibrary.STRICT_REPLAY.text())),
+                            DurableLibrary.workflowRules(settings),
                             Optional.of(false)));
         } catch (RuntimeException e) {
             scratch.close();

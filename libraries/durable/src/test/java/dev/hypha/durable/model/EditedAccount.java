@@ -10,6 +10,8 @@ import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.Message;
+import dev.hypha.durable.internal.data.CodeStamp;
+import dev.hypha.spi.StableHash;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,7 +63,7 @@ final class EditedAccount {
         releases.add(fitting);
     }
 
-    private String id() {
+    String id() {
         return String.valueOf(number);
     }
 
@@ -91,6 +93,13 @@ final class EditedAccount {
     /// Goes back to the last code with which it was not blocked.
     synchronized void rollBack() {
         deploy(fitting);
+    }
+
+    /// The stamp that a history would have with the class files of the current version.
+    synchronized String stamp() {
+        return new CodeStamp(
+                        CodeStamp.Basis.BEGUN, StableHash.of(releases.getLast().toString()))
+                .write();
     }
 
     private void deploy(Code code) {

@@ -10,11 +10,13 @@ import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,12 +67,27 @@ class EditedCodeModelTest {
     private static void run(LongStream seeds, TestDatabase database) throws Exception {
         Map<Long, EditedAccount> accounts = new TreeMap<>();
         seeds.forEach(each -> accounts.put(each, new EditedAccount(each)));
-        for (int round = 0; round < ROUNDS; round++) {
-            if (round > 0) {
-                accounts.values().forEach(round < ROUNDS - 1 ? EditedAccount::edit : EditedAccount::rollBack);
+        runRelease(database, accounts, 0);
+        String ofWorker = database.sql("SELECT value FROM $waits WHERE kind = 'code' AND value LIKE '1 begun %'")
+                .getFirst();
+        for (int round = 1; round < ROUNDS; round++) {
+            for (EditedAccount each : accounts.values()) {
+                restamp(database, each, ofWorker, each.stamp());
+                Consumer<EditedAccount> deployment = round < ROUNDS - 1 ? EditedAccount::edit : EditedAccount::rollBack;
+                deployment.accept(each);
+                restamp(database, each, each.stamp(), ofWorker);
             }
             runRelease(database, accounts, round);
         }
+    }
+
+    /// All versions have the same class files here. So a history has the worker's hash only while its version runs.
+    private static void restamp(TestDatabase database, EditedAccount account, String from, String to)
+            throws SQLException {
+        database.sql("""
+                UPDATE $waits SET value = '%s' WHERE kind = 'code' AND value = '%s'
+                AND seq = (SELECT seq FROM $calls WHERE id = '%s')
+                """.formatted(to, from, account.id()));
     }
 
     private static void runRelease(TestDatabase database, Map<Long, EditedAccount> accounts, int round)

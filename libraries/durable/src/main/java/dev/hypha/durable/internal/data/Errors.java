@@ -1,8 +1,11 @@
 package dev.hypha.durable.internal.data;
 
+import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableException.Kind;
+import dev.hypha.spi.internal.RuntimeClosed;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 
 /// The exceptions that several classes throw.
 public final class Errors {
@@ -12,7 +15,9 @@ public final class Errors {
     public static final String BAD_VALUE = "HYP-DUR-015";
     public static final String UNREADABLE = "HYP-DUR-019";
     public static final String BLOCKED = "HYP-DUR-021";
-    public static final String CLOSED = "HYP-RUN-001";
+    public static final String CLOSED = RuntimeClosed.CODE;
+
+    private static final String UNKNOWN = "HYP-DUR-007";
 
     private Errors() {}
 
@@ -28,6 +33,26 @@ public final class Errors {
     /// Whether PostgreSQL has given up waiting for the rows of another transaction.
     public static boolean isLocked(DurableException e) {
         return e.getCause() instanceof SQLException cause && "55P03".equals(cause.getSQLState());
+    }
+
+    /// Whether a function has let [#unknown] escape. Its data has the code only at the start of its message.
+    public static boolean isForUnknownId(ThrowableData thrown) {
+        return (thrown.isA(DurableException.class.getName()) && thrown.message().startsWith(UNKNOWN + " "))
+                || thrown.cause().filter(Errors::isForUnknownId).isPresent();
+    }
+
+    /// The application's database is of a kind in which no durable calls can be stored.
+    ///
+    /// @param remedy such as `use PostgreSQL`
+    public static DurableException unsupported(String database, String remedy) {
+        DurableException e = new DurableException(
+                Kind.UNUSABLE, "HYP-DUR-020", "durable calls cannot be stored in " + database + "; " + remedy);
+        e.initCause(new SQLFeatureNotSupportedException(database));
+        return e;
+    }
+
+    public static boolean isUnsupported(DurableException e) {
+        return e.kind() == Kind.UNUSABLE && e.getCause() instanceof SQLFeatureNotSupportedException;
     }
 
     public static DurableException noStore(String who) {
@@ -56,7 +81,7 @@ public final class Errors {
     public static DurableException unknown(String id) {
         return new DurableException(
                 Kind.NOT_FOUND,
-                "HYP-DUR-007",
+                UNKNOWN,
                 "no durable call has the id '" + id + "'. It was never submitted, its transaction has not committed,"
                         + " or it was deleted; 'hypha durable ls' lists the calls");
     }

@@ -2,7 +2,6 @@ package dev.hypha.durable.internal.data;
 
 import dev.hypha.Call;
 import dev.hypha.Placement;
-import dev.hypha.RetryPolicy;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.spi.NeedResources;
 import java.time.Duration;
@@ -22,7 +21,7 @@ public final class KeptOptions {
     /// Encodes the next call.
     ///
     /// @throws dev.hypha.durable.DurableException if it cannot be stored
-    public static EncodedCall encode(Call<?> next, EncodedCall current, CallHost host) {
+    public static EncodedCall withAll(Call<?> next, EncodedCall current, CallHost host) {
         StoredOptions stored = StoredOptions.read(current.options());
         EncodedCall encoded =
                 EncodedCall.of(withOptions(next, stored), stored.ancestorLanes().orElse(List.of()), host);
@@ -38,12 +37,32 @@ public final class KeptOptions {
                 new EncodedCall(kind, encoded.options(), encoded.arguments()), stored.progressTimeout());
     }
 
+    /// Encodes the next call as the fifth release does.
+    ///
+    /// @throws dev.hypha.durable.DurableException if it cannot be stored
+    public static EncodedCall withRetries(Call<?> next, EncodedCall current, CallHost host) {
+        StoredOptions stored = StoredOptions.read(current.options());
+        return EncodedCall.of(retriedLike(stored, next), stored.ancestorLanes().orElse(List.of()), host);
+    }
+
+    private static Call<?> retriedLike(StoredOptions stored, Call<?> next) {
+        return !next.hasRetries() && stored.retries().isPresent()
+                ? next.retrying(stored.retries().get().rules())
+                : next;
+    }
+
+    /// Whether the next call is limited to some nodes only because the current one is.
+    public static boolean keepsChoiceOfNodes(Call<?> next, EncodedCall current) {
+        return !next.hasPlacement()
+                && choosesNodes(current.kind().readPlacement().rules());
+    }
+
+    private static boolean choosesNodes(Placement.Rules rules) {
+        return !withResources(rules, Map.of()).equals(Placement.Rules.NONE);
+    }
+
     private static Call<?> withOptions(Call<?> next, StoredOptions stored) {
-        Call<?> call = next;
-        if (next.retries().policy().equals(RetryPolicy.NEVER)
-                && stored.retries().isPresent()) {
-            call = call.retrying(stored.retries().get().rules());
-        }
+        Call<?> call = retriedLike(stored, next);
         if (next.name().isEmpty() && stored.name().isPresent()) {
             call = call.named(stored.name().get());
         }
@@ -56,18 +75,22 @@ public final class KeptOptions {
         return next.timeLimit().equals(declared) && longer.isPresent() ? call.timeLimit(longer.get()) : call;
     }
 
-    /// The choice of nodes is one option, and each resource is another.
+    /// The choice of nodes is one option, and each resource is another. `on(Placement.ANY)` leaves only the needs.
     private static Placement.Rules rulesOf(Call<?> next, Placement.Rules current) {
         Map<String, Long> declared =
                 next.function().callOptions().placement().rules().resources();
         Placement.Rules given = next.placement().rules();
         Map<String, Long> resources = new HashMap<>(given.resources());
+        boolean runsAnywhere = next.hasPlacement()
+                && !choosesNodes(given)
+                && given.resources().keySet().stream().allMatch(NeedResources::isNeed);
         current.resources().forEach((name, amount) -> {
-            if (Objects.equals(given.resources().get(name), declared.get(name))) {
+            if (Objects.equals(given.resources().get(name), declared.get(name))
+                    && (!runsAnywhere || NeedResources.isNeed(name))) {
                 resources.merge(name, amount, NeedResources.isLimit(name) ? Math::min : Math::max);
             }
         });
-        return withResources(withResources(given, Map.of()).equals(Placement.Rules.NONE) ? current : given, resources);
+        return withResources(runsAnywhere || choosesNodes(given) ? given : current, resources);
     }
 
     private static Placement.Rules withResources(Placement.Rules rules, Map<String, Long> resources) {

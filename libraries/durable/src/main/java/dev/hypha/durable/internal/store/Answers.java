@@ -13,39 +13,66 @@ import java.util.stream.Collectors;
 
 /// What Hypha has told a parent, beyond the outcomes of its steps and waits.
 public final class Answers {
+    private static final String END_OF_ATTEMPT =
+            "DELETE FROM $waits WHERE seq = ? AND (kind IN " + RowKind.ofAttempt() + """
+             OR ((kind = 'answer' OR (kind = 'history' AND name LIKE 'request %'))
+                AND NOT EXISTS (SELECT 1 FROM $calls WHERE parent = ?)
+                AND NOT EXISTS (SELECT 1 FROM $waits WHERE seq = ? AND kind IN ('sleep', 'signal', 'first'))))
+            """;
+
     private final Database database;
 
     /// A row of `waits`.
-    public record Entry(long seq, String kind, String name, String value) {
+    public static final class Entry {
+        private final long seq;
+        private final RowKind kind;
+        private final String name;
+        private final String value;
+
+        private Entry(long seq, RowKind kind, String name, String value) {
+            this.seq = seq;
+            this.kind = kind;
+            this.name = name;
+            this.value = value;
+        }
+
+        public String value() {
+            return value;
+        }
+
+        public boolean isAnswer() {
+            return kind == RowKind.ANSWER;
+        }
+
         public static Entry answer(RunId run, String question, Answer answer) {
-            return new Entry(run.seq(), "answer", question, Json.write(answer));
+            return new Entry(run.seq(), RowKind.ANSWER, question, Json.write(answer));
         }
 
         /// The same answer for the current attempt only. Workers of the fourth release do not read this kind, so they
         /// build nothing on it.
         public Entry provisional() {
-            return new Entry(seq, "provisional", name, value);
+            return new Entry(seq, RowKind.PROVISIONAL, name, value);
         }
 
         public boolean isProvisional() {
-            return kind.equals("provisional");
+            return kind == RowKind.PROVISIONAL;
         }
 
         /// The parent has acted after it saw a step fail.
         ///
         /// @param lastStep the number of the newest step that it had then
         public static Entry failure(RunId run, long step, long lastStep) {
-            return new Entry(run.seq(), "failure", String.valueOf(step), String.valueOf(lastStep));
+            return new Entry(run.seq(), RowKind.FAILURE, String.valueOf(step), String.valueOf(lastStep));
         }
 
         /// The failure in an answer has ended the parent.
         public static Entry escaped(RunId run, String question) {
-            return new Entry(run.seq(), "escaped", question, "");
+            return new Entry(run.seq(), RowKind.ESCAPED, question, "");
         }
 
         /// The parent has submitted a call, which it must know beyond the retention.
         public static Entry submitter(RunId run, long call) {
-            return new Entry(call, "submitter", String.valueOf(run.seq()), "");
+            return new Entry(call, RowKind.SUBMITTER, String.valueOf(run.seq()), "");
         }
     }
 
@@ -58,11 +85,15 @@ public final class Answers {
         return database
                 .read(sql -> sql.query(
                         "SELECT kind, name, value FROM $waits WHERE seq = ? AND kind IN ('answer', 'provisional')",
-                        row -> new Entry(parent, row.getString(1), row.getString(2), Sql.text(row, "value")),
+                        row -> new Entry(
+                                parent,
+                                row.getString(1).equals(RowKind.ANSWER.text()) ? RowKind.ANSWER : RowKind.PROVISIONAL,
+                                row.getString(2),
+                                Sql.text(row, "value")),
                         parent))
                 .stream()
-                .collect(
-                        Collectors.toMap(Entry::name, each -> each, (one, other) -> one.isProvisional() ? other : one));
+                .collect(Collectors.toMap(
+                        each -> each.name, each -> each, (one, other) -> one.isProvisional() ? other : one));
     }
 
     /// Returns false if this is not the current run, or another run has stored another answer.
@@ -88,11 +119,7 @@ public final class Answers {
 
     /// Drops what held only for the last attempt. A call without steps and waits asks everything anew.
     static void beginAttempt(Sql sql, long seq) throws SQLException {
-        sql.update("""
-                DELETE FROM $waits WHERE seq = ? AND (kind IN ('deadline', 'blocked', 'provisional', 'escaped') OR ((kind = 'answer' OR (kind = 'history' AND name LIKE 'request %'))
-                    AND NOT EXISTS (SELECT 1 FROM $calls WHERE parent = ?)
-                    AND NOT EXISTS (SELECT 1 FROM $waits WHERE seq = ? AND kind IN ('sleep', 'signal', 'first'))))
-                """, seq, seq, seq);
+        sql.update(END_OF_ATTEMPT, seq, seq, seq);
     }
 
     /// Lets a parent ask again for the outcomes that have ended it, although it has acted on them.

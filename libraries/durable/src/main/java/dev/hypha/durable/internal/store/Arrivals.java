@@ -10,9 +10,6 @@ import java.util.Optional;
 /// earlier arrival has that millisecond or a later one. Then it is the next number, and a row `message sent` or
 /// `signal sent` has the time, which decides against timeouts and the ends of steps.
 final class Arrivals {
-    static final String MESSAGE_SENT = "message sent";
-    static final String SIGNAL_SENT = "signal sent";
-
     /// The next place. Parameter: the call.
     private static final String NEXT = "COALESCE((SELECT CASE WHEN expires >= {now} THEN expires + 1 END FROM $waits"
             + " WHERE seq = ? AND " + InboxIndexes.GROUP + " = 'arrived' ORDER BY expires DESC LIMIT 1), {now})";
@@ -27,20 +24,20 @@ final class Arrivals {
 
     /// Returns false if the call has a message of this name.
     static boolean addMessage(Sql sql, long seq, Inbox.Sent message, String state) throws SQLException {
-        Optional<Placed> placed = insert(sql, seq, "message", message.name(), Optional.of(message.json()), state);
-        noteTime(sql, seq, MESSAGE_SENT, message.name(), placed);
+        Optional<Placed> placed = insert(sql, seq, RowKind.MESSAGE, message.name(), Optional.of(message.json()), state);
+        noteTime(sql, seq, RowKind.MESSAGE_SENT, message.name(), placed);
         return placed.isPresent();
     }
 
     /// A signal that replaces another one keeps its place.
     static void addSignal(Sql sql, long seq, String name, Optional<String> sender) throws SQLException {
-        Optional<Placed> placed = insert(sql, seq, "signal came", name, Optional.empty(), "open");
-        noteTime(sql, seq, SIGNAL_SENT, name, placed);
+        Optional<Placed> placed = insert(sql, seq, RowKind.SIGNAL_CAME, name, Optional.empty(), "open");
+        noteTime(sql, seq, RowKind.SIGNAL_SENT, name, placed);
         SignalSenders.note(sql, seq, name, sender, placed.isEmpty());
     }
 
     private static Optional<Placed> insert(
-            Sql sql, long seq, String kind, String name, Optional<String> value, String state) throws SQLException {
+            Sql sql, long seq, RowKind kind, String name, Optional<String> value, String state) throws SQLException {
         return sql.first(
                 "INSERT INTO $waits (seq, kind, name, value, state, expires) VALUES (?, ?, ?, ?, ?, " + NEXT
                         + ") ON CONFLICT DO NOTHING RETURNING expires, {now}",
@@ -53,7 +50,7 @@ final class Arrivals {
                 seq);
     }
 
-    private static void noteTime(Sql sql, long seq, String kind, String name, Optional<Placed> placed)
+    private static void noteTime(Sql sql, long seq, RowKind kind, String name, Optional<Placed> placed)
             throws SQLException {
         if (placed.filter(it -> it.place() > it.time()).isPresent()) {
             sql.update("""
@@ -65,8 +62,8 @@ final class Arrivals {
 
     /// When a signal or a message was sent; empty if that is its place.
     ///
-    /// @param kind [#MESSAGE_SENT] or [#SIGNAL_SENT]
-    static Optional<Long> timeOf(Sql sql, long seq, String kind, String name) throws SQLException {
+    /// @param kind [RowKind#MESSAGE_SENT] or [RowKind#SIGNAL_SENT]
+    static Optional<Long> timeOf(Sql sql, long seq, RowKind kind, String name) throws SQLException {
         return sql.first(
                 "SELECT expires FROM $waits WHERE seq = ? AND kind = ? AND name = ?",
                 row -> row.getLong(1),

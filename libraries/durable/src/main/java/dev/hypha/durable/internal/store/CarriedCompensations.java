@@ -2,10 +2,11 @@ package dev.hypha.durable.internal.store;
 
 import java.sql.SQLException;
 
-/// Keeps the open compensations of a workflow through `continueAsNew`, until its next run could store them again.
+/// Notes the open compensations of a workflow at `continueAsNew`, until its next run could store them again.
 ///
-/// A cancel that comes before that run has done anything else counts as one just before `continueAsNew`, and so
-/// restores them. Afterwards the rows mean nothing, also if the run has not deleted them.
+/// While they are valid, a cancel lets that run begin, so that only what it stores again is undone. If it cannot begin,
+/// because the cancel is forced or the call is blocked, they are restored. After the run's first step, wait or request
+/// the rows mean nothing, also if it has not deleted them.
 ///
 /// They have kinds of their own, because earlier releases would never let them lapse. A row `carried` has the call, and
 /// its order in `expires`. A row `carried place` has the position in the [History].
@@ -17,13 +18,13 @@ final class CarriedCompensations {
         sql.update("DELETE FROM $waits WHERE seq = ? AND kind IN ('carried', 'carried place')", seq);
         sql.update("""
                 INSERT INTO $waits (seq, kind, name, value, expires)
-                SELECT seq, 'carried', name, value,
+                SELECT seq, ?, name, value,
                     expires - 1 - (SELECT max(expires) FROM $waits WHERE seq = ? AND kind = 'compensation')
                 FROM $waits WHERE seq = ? AND kind = 'compensation' AND state = 'open'
-                UNION ALL SELECT seq, 'carried place', name, NULL,
+                UNION ALL SELECT seq, ?, name, NULL,
                     (SELECT expires FROM $waits WHERE seq = w.seq AND kind = 'history' AND name = 'compensation ' || w.name)
                 FROM $waits w WHERE seq = ? AND kind = 'compensation' AND state = 'open'
-                """, seq, seq, seq);
+                """, RowKind.CARRIED, seq, seq, RowKind.CARRIED_PLACE, seq);
     }
 
     static int drop(Sql sql, RunId run) throws SQLException {
@@ -50,11 +51,11 @@ final class CarriedCompensations {
         }
         sql.update("""
                 INSERT INTO $waits (seq, kind, name, value, expires, state)
-                SELECT seq, 'compensation', name, value, expires, 'open' FROM $waits WHERE seq = ? AND kind = 'carried'
-                UNION ALL SELECT seq, 'history', 'compensation ' || name, NULL, expires, 'aside' FROM $waits
+                SELECT seq, ?, name, value, expires, 'open' FROM $waits WHERE seq = ? AND kind = 'carried'
+                UNION ALL SELECT seq, ?, 'compensation ' || name, NULL, expires, 'aside' FROM $waits
                 WHERE seq = ? AND kind = 'carried place'
                 ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires
-                """, seq, seq);
+                """, RowKind.COMPENSATION, seq, RowKind.ENTRY, seq);
         sql.update("DELETE FROM $waits WHERE seq = ? AND kind IN ('carried', 'carried place')", seq);
     }
 }

@@ -50,9 +50,9 @@ public final class Compensations {
                     }
                     sql.update("""
                     INSERT INTO $waits (seq, kind, name, value, expires)
-                    SELECT ?, 'compensation', ?, ?, count(*) FROM $waits WHERE seq = ? AND kind = 'compensation'
+                    SELECT ?, ?, ?, ?, count(*) FROM $waits WHERE seq = ? AND kind = 'compensation'
                     ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
-                    """, parent.seq(), name, json, parent.seq());
+                    """, parent.seq(), RowKind.COMPENSATION, name, json, parent.seq());
                     return true;
                 });
     }
@@ -77,7 +77,12 @@ public final class Compensations {
         return database.read(sql -> callsOf(sql, parent, "kind = 'compensation' AND state = 'open'"));
     }
 
-    /// The calls of those that a cancel would [restore][CarriedCompensations], by their names.
+    /// Whether a workflow has continued as new with open compensations, and has begun nothing since.
+    public boolean hasCarried(long parent) {
+        return database.read(sql -> CarriedCompensations.areValid(sql, parent));
+    }
+
+    /// The calls of those that a forced cancel would [restore][CarriedCompensations], by their names.
     public Map<String, EncodedCall> carried(long parent) {
         return database.read(sql ->
                 CarriedCompensations.areValid(sql, parent) ? callsOf(sql, parent, "kind = 'carried'") : Map.of());
@@ -126,8 +131,9 @@ public final class Compensations {
                 return false;
             }
             if (sql.update(
-                            "INSERT INTO $waits (seq, kind, name) VALUES (?, 'final', '') ON CONFLICT DO NOTHING",
-                            run.seq())
+                            "INSERT INTO $waits (seq, kind, name) VALUES (?, ?, '') ON CONFLICT DO NOTHING",
+                            run.seq(),
+                            RowKind.FINAL)
                     > 0) {
                 History.append(sql, run, History.Operation.REFUSE_CANCEL);
             }

@@ -1,13 +1,12 @@
 package dev.hypha.durable.internal.store;
 
-import dev.hypha.durable.Event;
 import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.Names;
 import java.sql.SQLException;
-import java.util.stream.Stream;
+import java.util.List;
 
 /// Lets a workflow begin again with other arguments and an empty history. It keeps its number, and with that its key,
 /// its inbox, its refusal of cancels, and all who wait for it.
@@ -37,9 +36,9 @@ public final class Continuations {
     static void begin(Sql sql, long seq, EncodedCall next) throws SQLException {
         for (EncodedCall last : sql.query("SELECT * FROM $calls WHERE seq = ?", Claim::readCall, seq)) {
             sql.update("""
-                    INSERT INTO $waits (seq, kind, name, value, expires) VALUES (?, 'continued', '', ?, 1)
+                    INSERT INTO $waits (seq, kind, name, value, expires) VALUES (?, ?, '', ?, 1)
                     ON CONFLICT (seq, kind, name) DO UPDATE SET expires = $waits.expires + 1
-                    """, seq, Json.write(last));
+                    """, seq, RowKind.CONTINUED, Json.write(last));
         }
         if (!Inbox.isOpen(sql, seq)) {
             Inbox.excludeSenders(sql, seq);
@@ -81,36 +80,28 @@ public final class Continuations {
                         compensations));
         MessageKeys.remember(sql, seq, seq);
         CarriedCompensations.carry(sql, seq);
-        Object noticedSignals = sql
-                .texts("SELECT DISTINCT value FROM $waits WHERE seq = ? AND kind = 'first' AND value IS NOT NULL", seq)
-                .stream()
-                .flatMap(Continuations::signalIn)
-                .toArray(String[]::new);
-        sql.update("""
-                DELETE FROM $waits WHERE seq = ? AND kind {in}
-                AND kind NOT IN ('continued', 'keys', 'published', 'watcher', 'submitter', 'signal came')
-                AND kind NOT IN ('final', 'carried', 'carried place')
-                AND NOT (kind = 'signal' AND state = 'open' AND value IS NOT NULL AND NOT (name {in}))
-                """, seq, InboxRows.otherKinds(sql, seq), noticedSignals);
-        sql.update("""
-                DELETE FROM $waits WHERE seq = ? AND kind = 'signal came'
-                AND name NOT IN (SELECT name FROM $waits WHERE seq = ? AND kind = 'signal')
-                """, seq, seq);
+        InboxRows.deleteReadSignals(sql, seq);
+        Object ended =
+                kindsOf(sql, seq).stream().filter(RowKind::endsWithHistory).toArray(String[]::new);
+        sql.update("DELETE FROM $waits WHERE seq = ? AND kind {in}", seq, ended);
         // Without an entry, a refusal counts as one that an earlier release has stored somewhere ahead.
         sql.update(
-                "INSERT INTO $waits (seq, kind, name, state) SELECT seq, 'history', ?, 'aside' FROM $waits WHERE seq = ? AND kind = 'final'",
+                "INSERT INTO $waits (seq, kind, name, state) SELECT seq, ?, ?, 'aside' FROM $waits WHERE seq = ? AND kind = 'final'",
+                RowKind.ENTRY,
                 History.Operation.REFUSE_CANCEL.stored(),
                 seq);
-        InboxRows.deleteRead(sql, seq);
+        InboxRows.deleteReadMessages(sql, seq);
     }
 
-    private static Stream<String> signalIn(String event) {
-        try {
-            return Stream.of(Json.read(event, Event.class))
-                    .filter(it -> it.kind() == Event.Kind.SIGNAL)
-                    .map(Event::name);
-        } catch (IllegalArgumentException e) {
-            return Stream.empty(); // damage must not hold up the other reports of the batch
-        }
+    /// The kinds of rows that a call has. It jumps through the index, because the inbox may be long.
+    private static List<String> kindsOf(Sql sql, long seq) throws SQLException {
+        return sql.texts("""
+                WITH RECURSIVE kinds (kind) AS (
+                    SELECT (SELECT kind FROM $waits WHERE seq = ? ORDER BY kind LIMIT 1)
+                    UNION ALL
+                    SELECT (SELECT kind FROM $waits WHERE seq = ? AND kind > kinds.kind ORDER BY kind LIMIT 1)
+                    FROM kinds WHERE kinds.kind IS NOT NULL)
+                SELECT kind FROM kinds WHERE kind IS NOT NULL
+                """, seq, seq);
     }
 }

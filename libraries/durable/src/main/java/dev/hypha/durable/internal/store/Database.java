@@ -1,6 +1,6 @@
 package dev.hypha.durable.internal.store;
 
-import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Errors;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -81,10 +81,7 @@ public abstract class Database implements AutoCloseable {
             throw SqlErrors.of("the application's database", e);
         }
         if (file.isEmpty()) {
-            throw new DurableException(
-                    DurableException.Kind.UNUSABLE,
-                    "HYP-DUR-020",
-                    "durable calls cannot be stored in a SQLite database that is only in memory; give it a file");
+            throw Errors.unsupported("a SQLite database that is only in memory", "give it a file");
         }
         return sqlite(Path.of(file));
     }

@@ -1,7 +1,7 @@
 package dev.hypha.durable.internal.store;
 
-import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Origin;
 import java.sql.Connection;
@@ -57,11 +57,7 @@ abstract class Dialect {
         return switch (product) {
             case "PostgreSQL" -> PostgresDialect.INSTANCE;
             case "SQLite" -> SqliteDialect.INSTANCE;
-            default ->
-                throw new DurableException(
-                        DurableException.Kind.UNUSABLE,
-                        "HYP-DUR-020",
-                        "durable calls cannot be stored in " + product + "; use PostgreSQL, or set durable.path");
+            default -> throw Errors.unsupported(product, "use PostgreSQL, or set durable.path");
         };
     }
 

@@ -187,6 +187,11 @@ public final class DurableStore implements AutoCloseable {
         return new Queries(database);
     }
 
+    /// The store's clock, in milliseconds.
+    public long now() {
+        return database.read(Sql::now);
+    }
+
     /// Moves the store's clock forward, for tests.
     public Instant advanceClock(Duration by) {
         if (by.isNegative()) {

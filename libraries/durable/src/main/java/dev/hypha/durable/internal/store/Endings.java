@@ -159,7 +159,7 @@ final class Endings {
 
     void continueAsNew(LiveRow row, EncodedCall next) throws SQLException {
         if (row.cancel() != 0) {
-            handBack(row, true);
+            fail(row, new Failure.Cancelled(true, false), OptionalLong.empty());
         } else {
             Continuations.begin(sql, row.seq(), next);
             madeWork = true;
@@ -199,7 +199,10 @@ final class Endings {
     }
 
     void block(LiveRow row, Failure why) throws SQLException {
-        if (row.cancel() != 0 || !Parking.block(sql, row, why)) {
+        if (row.cancel() != 0) {
+            CarriedCompensations.restore(sql, row.seq());
+            fail(row, why, OptionalLong.empty());
+        } else if (!Parking.block(sql, row, why)) {
             fail(row, why, OptionalLong.empty());
         }
     }
@@ -236,7 +239,9 @@ final class Endings {
     /// @param pauseMillis empty keeps the call's place in its queue
     private void requeue(LiveRow row, boolean started, List<String> lost, OptionalLong pauseMillis)
             throws SQLException {
-        if (row.cancel() != 0 && (started || (row.cancel() & LiveRow.WHILE_PARKED) == 0)) {
+        if (row.cancel() != 0 && pauseMillis.isEmpty() && CarriedCompensations.areValid(sql, row.seq())) {
+            sql.update("UPDATE $queue SET cancel = ? WHERE seq = ?", row.cancel() | LiveRow.WHILE_PARKED, row.seq());
+        } else if (row.cancel() != 0 && (started || (row.cancel() & LiveRow.WHILE_PARKED) == 0)) {
             fail(row, new Failure.Cancelled(started || row.runs() > 1, false), OptionalLong.empty());
             return;
         }
@@ -298,16 +303,26 @@ final class Endings {
         return true;
     }
 
-    /// A parked parent runs once more, so that it gets its interrupt as it would in memory.
+    /// A parked parent runs once more, so that it gets its interrupt as it would in memory. So does one that may still
+    /// store its [CarriedCompensations] again.
     private void cancelOne(LiveRow row, int cancel, boolean force) throws SQLException {
+        boolean mayRun = !force && !row.isBlocked();
+        boolean hasCarried = row.hasDependents() && CarriedCompensations.areValid(sql, row.seq());
+        if (hasCarried && !mayRun) {
+            CarriedCompensations.restore(sql, row.seq());
+            if (row.isRunning() && row.cancel() != 0) { // its worker holds the earlier cancel back
+                sql.update("INSERT INTO $notices (seq) VALUES (?)", row.seq());
+            }
+        }
         if (row.runs() > 0 && row.cancel() == 0) {
             History.appendCancel(sql, row.seq());
         }
-        boolean runsAgain = !force && row.isParked() && !row.isBlocked() && sql.exists("SELECT 1 FROM $leases");
+        boolean runsAgain =
+                mayRun && !row.isRunning() && (hasCarried || (row.isParked() && sql.exists("SELECT 1 FROM $leases")));
         if (!row.isRunning() && !runsAgain) {
             endCancelled(row, cancel, new Failure.Cancelled(row.runs() > 0, false));
         } else if (row.cancel() == 0) {
-            madeWork |= runsAgain && Parking.wake(sql, row.seq());
+            madeWork |= runsAgain && (row.isParked() ? Parking.wake(sql, row.seq()) : endPause(row));
             sql.update(
                     "UPDATE $queue SET cancel = ? WHERE seq = ?",
                     cancel | (runsAgain ? LiveRow.WHILE_PARKED : 0),
@@ -317,6 +332,10 @@ final class Endings {
                 parents.add(row.seq());
             }
         }
+    }
+
+    private boolean endPause(LiveRow row) throws SQLException {
+        return sql.update("UPDATE $queue SET due = {now} WHERE seq = ? AND due > {now}", row.seq()) > 0;
     }
 
     private void endDependents() throws SQLException {

@@ -29,17 +29,17 @@ public final class FailedAttempts {
     /// Makes the next run list the entries, although its attempt has the number 1 again.
     static void noteRetry(Sql sql, long seq) throws SQLException {
         sql.update("""
-                INSERT INTO $waits (seq, kind, name, value) SELECT seq, 'attempt', '', '0' FROM $queue WHERE seq = ? AND steps = 1
+                INSERT INTO $waits (seq, kind, name, value) SELECT seq, ?, '', '0' FROM $queue WHERE seq = ? AND steps = 1
                 ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
-                """, seq);
+                """, RowKind.ATTEMPT_NUMBER, seq);
     }
 
     /// Precedes an addition among older entries, which would otherwise look like the retry of an earlier release.
     static void noteAttempt(Sql sql, RunId run) throws SQLException {
         sql.update("""
-                INSERT INTO $waits (seq, kind, name, value) SELECT seq, 'attempt', '', CAST(attempt AS text) FROM $queue
+                INSERT INTO $waits (seq, kind, name, value) SELECT seq, ?, '', CAST(attempt AS text) FROM $queue
                 WHERE {run} ON CONFLICT DO NOTHING
-                """, run.seq(), run.token());
+                """, RowKind.ATTEMPT_NUMBER, run.seq(), run.token());
     }
 
     /// What may be a failed branch, if an earlier release has retried the workflow and run it again. That run has put
@@ -79,10 +79,10 @@ public final class FailedAttempts {
                             .map(History.Entry::operation)
                             .toList());
         }
-        return new Lists(listed(run, "unrepeated"), listed(run, "detour"));
+        return new Lists(listed(run, RowKind.UNREPEATED), listed(run, RowKind.DETOUR));
     }
 
-    private Set<History.Operation> listed(RunId run, String kind) {
+    private Set<History.Operation> listed(RunId run, RowKind kind) {
         return database
                 .read(sql -> sql.texts("SELECT name FROM $waits WHERE seq = ? AND kind = ?", run.seq(), kind))
                 .stream()
@@ -92,18 +92,27 @@ public final class FailedAttempts {
 
     private void list(RunId run, String attempt, List<History.Operation> operations) {
         Object names = names(operations);
-        var _ = database.single(sql -> sql.update("""
-                INSERT INTO $waits (seq, kind, name, value) SELECT seq, 'attempt', '', ? FROM $queue WHERE {run}
-                UNION ALL SELECT seq, 'unrepeated', given.value, '' FROM $queue, {texts} WHERE {run}
+        var _ = database.single(sql -> sql.update(
+                """
+                INSERT INTO $waits (seq, kind, name, value) SELECT seq, ?, '', ? FROM $queue WHERE {run}
+                UNION ALL SELECT seq, ?, given.value, '' FROM $queue, {texts} WHERE {run}
                 ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
-                """, attempt, run.seq(), run.token(), names, run.seq(), run.token()));
+                """,
+                RowKind.ATTEMPT_NUMBER,
+                attempt,
+                run.seq(),
+                run.token(),
+                RowKind.UNREPEATED,
+                names,
+                run.seq(),
+                run.token()));
     }
 
     public void addToDetour(RunId run, History.Operation operation) {
         var _ = database.single(sql -> sql.update("""
-                INSERT INTO $waits (seq, kind, name) SELECT seq, 'detour', ? FROM $queue WHERE {run}
+                INSERT INTO $waits (seq, kind, name) SELECT seq, ?, ? FROM $queue WHERE {run}
                 ON CONFLICT DO NOTHING
-                """, operation.stored(), run.seq(), run.token()));
+                """, RowKind.DETOUR, operation.stored(), run.seq(), run.token()));
     }
 
     public void repeated(RunId run, Collection<History.Operation> operations) {

@@ -48,7 +48,7 @@ final class FirstEvent {
         if (name.isEmpty() || (!isSignal && MessageKeys.dropIfRepeated(sql, seq, name.get()))) {
             return false;
         }
-        Arrivals.timeOf(sql, seq, isSignal ? Arrivals.SIGNAL_SENT : Arrivals.MESSAGE_SENT, name.get())
+        Arrivals.timeOf(sql, seq, isSignal ? RowKind.SIGNAL_SENT : RowKind.MESSAGE_SENT, name.get())
                 .ifPresent(time -> times.put(sent, time));
         return true;
     }

@@ -75,8 +75,9 @@ final class HeldReplies {
     static void hold(Sql sql, long asker, Asked asked) throws SQLException {
         lock(sql, asked);
         sql.update(
-                "INSERT INTO $waits (seq, kind, name, value, expires) VALUES (0, 'asker', ?, ?, " + CONTINUED
+                "INSERT INTO $waits (seq, kind, name, value, expires) VALUES (0, ?, ?, ?, " + CONTINUED
                         + ") ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires",
+                RowKind.ASKER,
                 asked.nameFor(asker),
                 asked.value(),
                 asker);

@@ -32,10 +32,10 @@ public final class History {
             UNION ALL SELECT 'carried ', NULL, NULL, 'aside' FROM $waits WHERE seq = ? AND kind = 'carried'
             """;
 
-    /// Parameters: the operation, its state, and those of the row's source.
+    /// Parameters: the kind of the row, the operation, its state, and those of the row's source.
     private static final String INSERT = """
             INSERT INTO $waits (seq, kind, name, expires, value, state)
-            SELECT seq, 'history', ?, {next token}, CAST({now} AS text), ? FROM SOURCE
+            SELECT seq, ?, ?, {next token}, CAST({now} AS text), ? FROM SOURCE
             ON CONFLICT (seq, kind, name) DO UPDATE SET state = $waits.state
             """;
 
@@ -187,6 +187,10 @@ public final class History {
         return new FailedAttempts(database, this);
     }
 
+    public CodeStamps codeStamps() {
+        return new CodeStamps(database);
+    }
+
     /// The entries of a workflow, the oldest first. Those whose time is unknown come last.
     public List<Entry> of(long seq) {
         Map<Operation, Entry> all = new LinkedHashMap<>();
@@ -210,6 +214,11 @@ public final class History {
                 });
         ordered.addAll(timed);
         return ordered;
+    }
+
+    /// Whether a run has made any of some entries. The others are notes.
+    public static boolean hasOperations(List<Entry> entries) {
+        return entries.stream().anyMatch(each -> !each.isAside || each.isAdded());
     }
 
     /// The entries that follow one, the oldest first. There are none if that has no position.
@@ -299,7 +308,7 @@ public final class History {
     static boolean appendStep(Sql sql, RunId run, String name) throws SQLException {
         Operation step = Operation.step(name);
         return sql.dialect() instanceof PostgresDialect
-                ? sql.update(PROGRESS_AND_APPEND, run.seq(), run.token(), step.stored(), "open") > 0
+                ? sql.update(PROGRESS_AND_APPEND, run.seq(), run.token(), RowKind.ENTRY, step.stored(), "open") > 0
                 : sql.update(PROGRESS, run.seq(), run.token()) > 0 && insert(sql, run, step, false);
     }
 
@@ -307,7 +316,8 @@ public final class History {
         if (isAside && operation.isWorkOrWait()) {
             FailedAttempts.noteAttempt(sql, run);
         }
-        int current = sql.update(APPEND, operation.stored(), isAside ? "aside" : "open", run.seq(), run.token());
+        int current = sql.update(
+                APPEND, RowKind.ENTRY, operation.stored(), isAside ? "aside" : "open", run.seq(), run.token());
         sql.dialect().tookToken(sql);
         return current > 0;
     }
@@ -316,29 +326,28 @@ public final class History {
     public void setAside(RunId run, List<Operation> operations) {
         Object names = operations.stream().map(Operation::stored).toArray(String[]::new);
         var _ = database.single(sql -> sql.update("""
-                INSERT INTO $waits (seq, kind, name, state) SELECT seq, 'history', given.value, 'aside' FROM $queue, {texts}
+                INSERT INTO $waits (seq, kind, name, state) SELECT seq, ?, given.value, 'aside' FROM $queue, {texts}
                 WHERE {run} ON CONFLICT DO NOTHING
-                """, names, run.seq(), run.token()));
+                """, RowKind.ENTRY, names, run.seq(), run.token()));
     }
 
     /// Adds an entry on the application's connection, whose user may have no right to the counter.
     public void addByTime(RunId run, Operation operation) {
         var _ = database.single(sql -> sql.update(
-                "INSERT INTO $waits (seq, kind, name, value) VALUES (?, 'history', ?, CAST({now} AS text)) ON CONFLICT DO NOTHING",
+                "INSERT INTO $waits (seq, kind, name, value) VALUES (?, ?, ?, CAST({now} AS text)) ON CONFLICT DO NOTHING",
                 run.seq(),
+                RowKind.ENTRY,
                 operation.stored()));
     }
 
-    /// Puts a cancel behind the newest entry. It shares that position, because any client may cancel. Before the
-    /// first step or wait after `continueAsNew`, that entry is a compensation of the history before.
+    /// Puts a cancel behind the newest entry. It shares that position, because any client may cancel.
     static void appendCancel(Sql sql, long seq) throws SQLException {
-        CarriedCompensations.restore(sql, seq);
         sql.update("""
                 INSERT INTO $waits (seq, kind, name, expires, value, state)
-                SELECT seq, 'history', ?, max(expires), CAST({now} AS text), 'aside' FROM $waits
+                SELECT seq, ?, ?, max(expires), CAST({now} AS text), 'aside' FROM $waits
                 WHERE seq = ? AND kind = 'history' GROUP BY seq
                 ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires, value = excluded.value
-                """, Operation.CANCEL.stored(), seq);
+                """, RowKind.ENTRY, Operation.CANCEL.stored(), seq);
     }
 
     /// Sets aside how a workflow has handled the failure that ended it, because its retry will take another branch.

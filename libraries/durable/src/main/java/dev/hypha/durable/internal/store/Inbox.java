@@ -80,12 +80,12 @@ public final class Inbox {
     public boolean signal(Receiver to, String name, String json, Optional<String> sender) {
         return database.run(Database.Mode.TRANSACTION, true, sql -> {
             if (to.mayStillRun() && sql.update("""
-                    INSERT INTO $waits (seq, kind, name, value) VALUES (?, 'signal', ?, ?)
+                    INSERT INTO $waits (seq, kind, name, value) VALUES (?, ?, ?, ?)
                     ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value, state = CASE
                         WHEN $waits.state = 'doubted' AND $waits.value = excluded.value THEN 'confirmed' ELSE 'open' END
                     WHERE ($waits.value IS NULL AND $waits.state = 'open' AND $waits.expires > {now})
                         OR $waits.state = 'doubted' OR ($waits.state = 'unreadable' AND ? = 1)
-                    """, to.seq(), name, json, to.isDeadLetter()) > 0) {
+                    """, to.seq(), RowKind.SIGNAL, name, json, to.isDeadLetter()) > 0) {
                 Arrivals.addSignal(sql, to.seq(), name, sender);
                 return notice(sql, to.seq());
             }
@@ -184,7 +184,8 @@ public final class Inbox {
     }
 
     private static boolean markClosed(Sql sql, long seq) throws SQLException {
-        sql.update("INSERT INTO $waits (seq, kind, name) VALUES (?, 'closed', '') ON CONFLICT DO NOTHING", seq);
+        sql.update(
+                "INSERT INTO $waits (seq, kind, name) VALUES (?, ?, '') ON CONFLICT DO NOTHING", seq, RowKind.CLOSED);
         return true;
     }
 

@@ -1,40 +1,48 @@
 package dev.hypha.durable.internal.store;
 
+import dev.hypha.durable.Event;
+import dev.hypha.durable.internal.data.Json;
 import java.sql.SQLException;
-import java.util.Set;
+import java.util.stream.Stream;
 
-/// Lets a workflow continue as new without reading the rows of the messages that still wait for it.
+/// Deletes those rows of [RowKind.Lifetime#UNREAD] that a workflow has read, when it continues as new. It does not
+/// look at the rows of the messages that still wait.
 final class InboxRows {
-    /// The kinds of `waits` that may have a row for each waiting message or signal.
-    private static final Set<String> KINDS =
-            Set.of("message", "reply", Arrivals.MESSAGE_SENT, Arrivals.SIGNAL_SENT, SignalSenders.KIND);
-
     private InboxRows() {}
 
-    /// The other kinds of rows that a call has, as a parameter of `{in}`. It jumps through the index.
-    static Object otherKinds(Sql sql, long seq) throws SQLException {
-        return sql.texts("""
-                WITH RECURSIVE kinds (kind) AS (
-                    SELECT (SELECT kind FROM $waits WHERE seq = ? ORDER BY kind LIMIT 1)
-                    UNION ALL
-                    SELECT (SELECT kind FROM $waits WHERE seq = ? AND kind > kinds.kind ORDER BY kind LIMIT 1)
-                    FROM kinds WHERE kinds.kind IS NOT NULL)
-                SELECT kind FROM kinds WHERE kind IS NOT NULL
-                """, seq, seq).stream()
-                .filter(kind -> !KINDS.contains(kind))
+    /// Precedes the deletion of the waits, because a signal that has ended an `awaitFirst` counts as read.
+    static void deleteReadSignals(Sql sql, long seq) throws SQLException {
+        Object noticed = sql
+                .texts("SELECT DISTINCT value FROM $waits WHERE seq = ? AND kind = 'first' AND value IS NOT NULL", seq)
+                .stream()
+                .flatMap(InboxRows::signalIn)
                 .toArray(String[]::new);
+        sql.update("""
+                DELETE FROM $waits WHERE seq = ? AND kind = 'signal'
+                AND NOT (state = 'open' AND value IS NOT NULL AND NOT (name {in}))
+                """, seq, noticed);
+        sql.update("""
+                DELETE FROM $waits WHERE seq = ? AND kind IN ('signal came', 'signal sent', 'signal sender')
+                AND (SELECT 1 FROM $waits s WHERE s.seq = $waits.seq AND s.kind = 'signal' AND s.name = $waits.name) IS NULL
+                """, seq);
     }
 
-    /// Deletes the messages that were taken, the times and senders of the signals that are gone, and old replies.
-    static void deleteRead(Sql sql, long seq) throws SQLException {
+    private static Stream<String> signalIn(String event) {
+        try {
+            return Stream.of(Json.read(event, Event.class))
+                    .filter(it -> it.kind() == Event.Kind.SIGNAL)
+                    .map(Event::name);
+        } catch (IllegalArgumentException e) {
+            return Stream.empty(); // damage must not hold up the other reports of the batch
+        }
+    }
+
+    /// Deletes the messages that were taken, and old replies.
+    static void deleteReadMessages(Sql sql, long seq) throws SQLException {
         sql.batch("""
                 DELETE FROM $waits WHERE seq = ? AND kind IN ('message', 'message sent', 'reply') AND name = ?
                 AND (kind <> 'reply' OR value IS NULL)
                 """, sql.query("SELECT name " + Inbox.TAKEN, row -> new Object[] {seq, row.getString(1)}, seq));
-        sql.update("""
-                DELETE FROM $waits WHERE seq = ? AND kind IN ('signal sent', 'signal sender')
-                AND (SELECT 1 FROM $waits s WHERE s.seq = $waits.seq AND s.kind = 'signal' AND s.name = $waits.name) IS NULL
-                """, seq);
         Replies.trim(sql, seq);
     }
 }

@@ -24,9 +24,9 @@ final class MessageKeys {
                                 from));
         if (!all.isEmpty()) {
             sql.update("""
-                    INSERT INTO $waits (seq, kind, name, value) VALUES (?, 'keys', '', ?)
+                    INSERT INTO $waits (seq, kind, name, value) VALUES (?, ?, '', ?)
                     ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
-                    """, to, all.substring(Math.max(0, all.length() - KEYS_MAX * LENGTH)));
+                    """, to, RowKind.KEYS, all.substring(Math.max(0, all.length() - KEYS_MAX * LENGTH)));
         }
     }
 

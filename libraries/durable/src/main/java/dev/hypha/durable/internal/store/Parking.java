@@ -97,11 +97,11 @@ public final class Parking {
         wakes.forEach((parent, wake) -> {
             List<Long> own = wake.calls().stream().filter(live::contains).toList();
             if (!own.isEmpty()) {
-                rows.add(new Object[] {parent.toString(), Sql.array(own)});
+                rows.add(new Object[] {RowKind.WATCHER, parent.toString(), Sql.array(own)});
             }
         });
         sql.batch(
-                "INSERT INTO $waits (seq, kind, name) SELECT seq, 'watcher', ? FROM $queue WHERE seq {in} ON CONFLICT DO NOTHING",
+                "INSERT INTO $waits (seq, kind, name) SELECT seq, ?, ? FROM $queue WHERE seq {in} ON CONFLICT DO NOTHING",
                 rows);
         return live;
     }
@@ -129,8 +129,8 @@ public final class Parking {
     static boolean block(Sql sql, LiveRow row, Failure why) throws SQLException {
         sql.update("""
                 INSERT INTO $waits (seq, kind, name, expires)
-                SELECT seq, 'blocked', CAST(owner AS text), {now} FROM $queue WHERE seq = ? ON CONFLICT DO NOTHING
-                """, row.seq());
+                SELECT seq, ?, CAST(owner AS text), {now} FROM $queue WHERE seq = ? ON CONFLICT DO NOTHING
+                """, RowKind.BLOCKED, row.seq());
         if (!why.mayHaveRun()) {
             if (row.runs() == 1 && !row.isStep() && !sql.exists("""
                     SELECT 1 FROM $leases l WHERE expires >= {clock}

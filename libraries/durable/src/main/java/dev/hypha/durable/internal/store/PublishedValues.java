@@ -15,10 +15,12 @@ public final class PublishedValues {
     /// Returns false if this is not the current run.
     public boolean put(RunId run, String name, String json) {
         return database.run(
-                        Database.Mode.BRIEF_SINGLE, true, sql -> sql.update("""
-                INSERT INTO $waits (seq, kind, name, value) SELECT seq, 'published', ?, ? FROM $queue WHERE {run} {share}
+                        Database.Mode.BRIEF_SINGLE,
+                        true,
+                        sql -> sql.update("""
+                INSERT INTO $waits (seq, kind, name, value) SELECT seq, ?, ?, ? FROM $queue WHERE {run} {share}
                 ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
-                """, name, json, run.seq(), run.token()))
+                """, RowKind.PUBLISHED, name, json, run.seq(), run.token()))
                 > 0;
     }
 

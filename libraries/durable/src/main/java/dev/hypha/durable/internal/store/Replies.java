@@ -46,10 +46,10 @@ public final class Replies {
             Optional<Long> receiver = Inbox.send(sql, to, message);
             if (receiver.isPresent()) {
                 sql.update("""
-                        INSERT INTO $waits (seq, kind, name, expires, state) SELECT seq, 'reply', name, {now}, 'asked'
+                        INSERT INTO $waits (seq, kind, name, expires, state) SELECT seq, ?, name, {now}, 'asked'
                         FROM $waits WHERE seq = ? AND kind IN ('message', 'reply') AND name = ? LIMIT 1
                         ON CONFLICT (seq, kind, name) DO UPDATE SET state = 'asked', expires =
-                        """ + HeldReplies.NEW_TIME, receiver.get(), message.name());
+                        """ + HeldReplies.NEW_TIME, RowKind.REPLY, receiver.get(), message.name());
             }
             return receiver.isPresent();
         });
@@ -142,10 +142,11 @@ public final class Replies {
         sql.update(
                 """
                 INSERT INTO $waits (seq, kind, name, value, expires)
-                SELECT seq, 'reply', value, ?, {now} FROM $waits
+                SELECT seq, ?, value, ?, {now} FROM $waits
                 WHERE seq = ? AND kind = 'signal came' AND name = ? AND value IS NOT NULL
                 ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value, expires =
                 """ + HeldReplies.NEW_TIME + " WHERE $waits.value IS NULL",
+                RowKind.REPLY,
                 Json.write(answer),
                 wait.run().seq(),
                 wait.name());

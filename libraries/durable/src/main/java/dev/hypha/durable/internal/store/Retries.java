@@ -28,8 +28,9 @@ public final class Retries {
     /// Notes the step whose failure has ended a parent. The row has no value unless the parent has acted on it.
     static void noteEscaped(Sql sql, long parent, long step) throws SQLException {
         sql.update(
-                "INSERT INTO $waits (seq, kind, name) VALUES (?, 'failure', ?) ON CONFLICT DO NOTHING",
+                "INSERT INTO $waits (seq, kind, name) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
                 parent,
+                RowKind.FAILURE,
                 String.valueOf(step));
     }
 

@@ -39,7 +39,8 @@ public final class SchedulePauses {
                     ENDLESS_RUN);
             forget(sql, name);
             sql.update(
-                    "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (0, 'pause', ?, ?, CAST({now} AS text))",
+                    "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (0, ?, ?, ?, CAST({now} AS text))",
+                    RowKind.PAUSE,
                     name,
                     row.lastRun());
             sql.update("UPDATE $schedules SET last_seq = ? WHERE name = ?", ENDLESS_RUN, name);

@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal.store;
 
+import dev.hypha.durable.internal.data.CodeStamp;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Export;
 import dev.hypha.spi.FunctionDescriptor;
@@ -143,9 +144,11 @@ public final class ScratchStore implements AutoCloseable {
                     call.seq(),
                     call.unit());
             enqueue(sql, call);
-            return sql.dialect()
+            Claim claim = sql.dialect()
                     .claim(sql, new Claims.Wish(claimant, "seq = ?", List.of(call.seq())))
                     .getFirst();
+            var _ = CodeStamps.put(sql, claim.run(), CodeStamp.MIXED); // who asks for a check has new code
+            return claim;
         });
     }
 

@@ -7,8 +7,6 @@ import java.util.TreeMap;
 
 /// Keeps who has sent each signal, in the `value` of a row `signal sender`.
 public final class SignalSenders {
-    static final String KIND = "signal sender";
-
     private final Database database;
 
     SignalSenders(Database database) {
@@ -20,9 +18,9 @@ public final class SignalSenders {
     static void note(Sql sql, long seq, String name, Optional<String> sender, boolean replaces) throws SQLException {
         if (sender.isPresent()) {
             sql.update("""
-                    INSERT INTO $waits (seq, kind, name, value) VALUES (?, 'signal sender', ?, ?)
+                    INSERT INTO $waits (seq, kind, name, value) VALUES (?, ?, ?, ?)
                     ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
-                    """, seq, name, sender);
+                    """, seq, RowKind.SIGNAL_SENDER, name, sender);
         } else if (replaces) {
             sql.update("DELETE FROM $waits WHERE seq = ? AND kind = 'signal sender' AND name = ?", seq, name);
         }

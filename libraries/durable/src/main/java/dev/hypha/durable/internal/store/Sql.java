@@ -136,6 +136,7 @@ final class Sql {
         for (int at = 1; at <= parameters.length; at++) {
             switch (parameters[at - 1]) {
                 case String text -> statement.setString(at, text);
+                case RowKind kind -> statement.setString(at, kind.text());
                 case Long number -> statement.setLong(at, number);
                 case Integer number -> statement.setInt(at, number);
                 case Boolean flag -> statement.setInt(at, flag ? 1 : 0);

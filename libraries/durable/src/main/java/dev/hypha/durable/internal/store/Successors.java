@@ -78,7 +78,8 @@ public final class Successors {
         boolean counts = defer(sql, to.seq(), message);
         if (to.mayStillRun() || !replace(sql, to.seq(), call)) {
             sql.update(
-                    "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (0, 'successor', ?, ?, ?) ON CONFLICT DO NOTHING",
+                    "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (0, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+                    RowKind.SUCCESSOR,
                     String.valueOf(to.seq()),
                     to.seq(),
                     Json.write(call));

@@ -102,9 +102,9 @@ public final class Undoing {
         long outermost = sql.longs(
                         CompensationRow.ABOVE + "SELECT COALESCE(min(seq), ?) FROM family WHERE seq > 0", seq, seq)[0];
         sql.update("""
-                INSERT INTO $waits (seq, kind, name, expires, value) VALUES (0, 'undoing', ?, ?, ?)
+                INSERT INTO $waits (seq, kind, name, expires, value) VALUES (0, ?, ?, ?, ?)
                 ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires
-                """, String.valueOf(seq), call, String.valueOf(outermost));
+                """, RowKind.UNDOING, String.valueOf(seq), call, String.valueOf(outermost));
     }
 
     private static OptionalLong liveStep(Sql sql, long seq) throws SQLException {

@@ -64,7 +64,7 @@ public final class UnreadMessages {
     public List<Unread> claim(long[] seqs) {
         List<Unread> claimed = new ArrayList<>();
         for (Found each : database.read(sql -> find(sql, seqs))) {
-            String kind = each.unread().areSignals() ? "unread signals" : "unread";
+            RowKind kind = each.unread().areSignals() ? RowKind.UNREAD_SIGNALS : RowKind.UNREAD_MESSAGES;
             if (database.single(sql -> sql.update("""
                     INSERT INTO $waits (seq, kind, name, expires) SELECT seq, ?, '', ? FROM $calls WHERE seq = ?
                     ON CONFLICT (seq, kind, name) DO UPDATE SET expires = excluded.expires WHERE $waits.expires <> excluded.expires

@@ -21,14 +21,22 @@ public final class Waits {
 
     private final Database database;
 
-    /// The kinds of waits. They are stored in lower case.
+    /// The kinds of waits.
     public enum Kind {
-        SLEEP,
-        SIGNAL,
+        SLEEP(RowKind.SLEEP, RowKind.SLEEP_BEGAN),
+        SIGNAL(RowKind.SIGNAL, RowKind.SIGNAL_BEGAN),
         /// For the first of several events. Its value names that event.
-        FIRST,
-        /// The time limit of a wait for a call, for one attempt.
-        DEADLINE
+        FIRST(RowKind.FIRST, RowKind.FIRST_BEGAN),
+        /// The time limit of a wait for a call, for one attempt. Its beginning is not stored.
+        DEADLINE(RowKind.DEADLINE, RowKind.DEADLINE);
+
+        private final RowKind row;
+        private final RowKind beginning;
+
+        Kind(RowKind row, RowKind beginning) {
+            this.row = row;
+            this.beginning = beginning;
+        }
     }
 
     /// What has happened to the value of a signal. It is stored in lower case.
@@ -49,7 +57,7 @@ public final class Waits {
     /// What a call waits for.
     public record Key(RunId run, Kind kind, String name) {
         public History.Operation operation() {
-            return new History.Operation(stored(kind), name);
+            return new History.Operation(kind.row.text(), name);
         }
     }
 
@@ -114,23 +122,23 @@ public final class Waits {
 
     /// The second row is for the timeline, and the third is the entry of the [History].
     private void begin(Key key, long millis) {
-        String kind = stored(key.kind());
         var _ = database.run(Database.Mode.BRIEF_SINGLE, true, sql -> {
             sql.update(
                     """
                     INSERT INTO $waits (seq, kind, name, expires, value)
                     SELECT seq, kind, name, number, value FROM $queue, (
-                        SELECT ? AS kind, ? AS name, {now} + ? AS number, CAST(NULL AS text) AS value
-                        UNION ALL SELECT ?, ?, {now}, NULL
-                        UNION ALL SELECT 'history', ?, {next token}, CAST({now} AS text)) added
-                    WHERE {run} AND (kind = 'deadline' OR ? = 1)
+                        SELECT ? AS kind, ? AS name, {now} + ? AS number, CAST(NULL AS text) AS value, 1 AS is_wait
+                        UNION ALL SELECT ?, ?, {now}, NULL, 0
+                        UNION ALL SELECT ?, ?, {next token}, CAST({now} AS text), 0) added
+                    WHERE {run} AND (is_wait = 1 OR ? = 1)
                     ON CONFLICT (seq, kind, name) DO UPDATE SET expires = COALESCE($waits.expires, excluded.expires)
                     """,
-                    kind,
+                    key.kind().row,
                     key.name(),
                     millis,
-                    kind + " began",
+                    key.kind().beginning,
                     key.name(),
+                    RowKind.ENTRY,
                     key.operation().stored(),
                     key.run().seq(),
                     key.run().token(),
@@ -147,7 +155,7 @@ public final class Waits {
             return false;
         }
         String row = "seq = ? AND kind = ? AND name = ? AND value IS NULL AND state = 'open'";
-        if (sql.exists("SELECT 1 FROM $waits WHERE " + row + " {skip}", seq, stored(key.kind()), key.name())) {
+        if (sql.exists("SELECT 1 FROM $waits WHERE " + row + " {skip}", seq, key.kind().row, key.name())) {
             Optional<Inbox.Taken> message = events.isEmpty() || key.kind() == Kind.FIRST
                     ? Optional.empty()
                     : Inbox.take(sql, seq, events.getFirst().name(), expires);
@@ -155,7 +163,7 @@ public final class Waits {
                     ? FirstEvent.among(sql, seq, events, expires).map(Json::write)
                     : message.map(Inbox.Taken::json);
             if (value.isPresent()) {
-                sql.update("UPDATE $waits SET value = ? WHERE " + row, value, seq, stored(key.kind()), key.name());
+                sql.update("UPDATE $waits SET value = ? WHERE " + row, value, seq, key.kind().row, key.name());
                 noteEnd(sql, key, message.map(Inbox.Taken::name));
                 // This is progress. Else three kills would poison a busy workflow that has no steps.
                 sql.update(
@@ -163,7 +171,7 @@ public final class Waits {
                         seq,
                         key.run().token());
             } else if (expires <= now) {
-                sql.update("UPDATE $waits SET state = 'over' WHERE " + row, seq, stored(key.kind()), key.name());
+                sql.update("UPDATE $waits SET state = 'over' WHERE " + row, seq, key.kind().row, key.name());
             }
         }
         return true;
@@ -174,7 +182,7 @@ public final class Waits {
         sql.update(
                 "INSERT INTO $waits (seq, kind, name, expires, value) VALUES (?, ?, ?, {now}, ?) ON CONFLICT DO NOTHING",
                 key.run().seq(),
-                stored(key.kind()) + " came",
+                key.kind() == Kind.FIRST ? RowKind.FIRST_CAME : RowKind.SIGNAL_CAME,
                 key.name(),
                 message);
     }
@@ -188,7 +196,7 @@ public final class Waits {
                         stateNamed(row.getString("state")),
                         row.getLong("now")),
                 key.run().seq(),
-                stored(key.kind()),
+                key.kind().row,
                 key.name()));
     }
 
@@ -221,8 +229,9 @@ public final class Waits {
     static void keepDeadline(Sql sql, long seq, OptionalLong deadline) throws SQLException {
         if (deadline.isPresent()) {
             sql.update(
-                    "INSERT INTO $waits (seq, kind, name, expires) VALUES (?, 'deadline', ?, ?) ON CONFLICT DO NOTHING",
+                    "INSERT INTO $waits (seq, kind, name, expires) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
                     seq,
+                    RowKind.DEADLINE,
                     WITHIN,
                     deadline);
         }

@@ -20,31 +20,7 @@
 ///
 /// The `dead` row with the number -1 belongs to no call: see `SchedulePauses`.
 ///
-/// The table `waits` has all else that belongs to a call. New kinds of rows need no migration, so releases can share a
-/// store, and an upgrade needs no right to change tables. A kind keeps its form; another form is a new kind.
-///
-/// | kind | name | owner |
-/// |---|---|---|
-/// | `sleep`, `signal`, `first`, `deadline` | that of the wait | `Waits` |
-/// | `KIND began`, `KIND came` | the same; `expires` is that moment | `Timelines` |
-/// | `message` | its topic and key | `Inbox` |
-/// | `answer`, `failure`, `submitter` | a question; the number of a step; that of a parent | `Answers` |
-/// | `watcher`, `blocked` | the number of a parent; that of a lease | `Parking` |
-/// | `compensation`, `final` | its name; none | `Compensations` |
-/// | `carried`, `carried place` | that of a compensation | `CarriedCompensations` |
-/// | `undoing`, `stopping` | the number of a workflow | `Undoing` |
-/// | `history` | the kind and name of an operation; `expires` is its position, and `value` its time | `History` |
-/// | `attempt` | none, and `value` is its number | `FailedAttempts` |
-/// | `unrepeated`, `detour` | that of an entry of the history | `FailedAttempts` |
-/// | `message sent`, `signal sent` | that of the message or signal; `expires` is its time | `Arrivals` |
-/// | `signal sender` | that of the signal | `SignalSenders` |
-/// | `closed`, `unread`, `unread signals` | none | `Inbox`, `UnreadMessages` |
-/// | `asker` | a hash of the message, and the number of the workflow that has asked | `HeldReplies` |
-/// | `reply` | that of its message | `Replies` |
-/// | `published` | that of the value | `PublishedValues` |
-/// | `continued`, `keys` | none | `Continuations`, `MessageKeys` |
-/// | `successor` | the number of the call before it | `Successors` |
-/// | `pause` | that of a schedule | `SchedulePauses` |
+/// The table `waits` has all else that belongs to a call. `RowKind` lists its kinds of rows.
 @NullMarked
 package dev.hypha.durable.internal.store;
 

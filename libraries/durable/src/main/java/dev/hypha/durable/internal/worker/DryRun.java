@@ -1,8 +1,8 @@
 package dev.hypha.durable.internal.worker;
 
 import dev.hypha.Failure;
-import dev.hypha.ThrowableData;
 import dev.hypha.durable.WorkflowCheck.Verdict;
+import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Claim;
 import dev.hypha.durable.internal.store.DurableStore;
@@ -18,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// One [Run] without a worker. It is stopped at its first wait, and its report is judged instead of recorded.
 public final class DryRun {
     private static final String UNDECIDED = "HYP-DUR-045 ";
-    private static final String UNKNOWN_ID = "HYP-DUR-007 ";
 
     private final Alarm alarm = new Alarm();
     private final DurableStore store;
@@ -119,7 +118,7 @@ public final class DryRun {
             return failure.mayHaveRun()
                     ? undecided("its replay has ended with " + textOf(failure))
                     : new Finding(Verdict.THROWS, textOf(failure));
-        } else if (isForUnknownId(threw.thrown())) {
+        } else if (Errors.isForUnknownId(threw.thrown())) {
             return stopped("it turns to a call outside the export", false);
         }
         String thrown = "it throws " + threw.thrown().headline()
@@ -136,11 +135,6 @@ public final class DryRun {
         }
         warnings.add("after its history, " + thrown);
         return new Finding(Verdict.FITS, "it repeats its history, and then fails");
-    }
-
-    private static boolean isForUnknownId(ThrowableData thrown) {
-        return thrown.message().startsWith(UNKNOWN_ID)
-                || thrown.cause().filter(DryRun::isForUnknownId).isPresent();
     }
 
     private static Finding undecided(String why) {

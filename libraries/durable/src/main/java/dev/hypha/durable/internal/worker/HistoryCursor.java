@@ -54,6 +54,7 @@ final class HistoryCursor {
     private boolean isLoaded;
     private boolean isAtEnd;
     private boolean hasAdded;
+    private boolean hasOperations;
     private boolean hasOwnEntries;
     private boolean hasNotedMarkers;
 
@@ -94,6 +95,9 @@ final class HistoryCursor {
         if (checkpoint.isEmpty() || read(joined, history -> history.hasMarkerAfter(seq, checkpoint.get()))) {
             load(joined);
         }
+        if (skipsHistory() || hasOperations) {
+            var _ = read(joined, parent.codeCheck()::read);
+        }
         check.excuse(read(joined, history -> history.failedAttempts().of(run.runId(), run.attempt(), perhapsLeft)));
         perhapsLeft = List.of();
         isPrepared = true;
@@ -121,6 +125,7 @@ final class HistoryCursor {
         asksAnew = entries.stream()
                 .map(History.Entry::operation)
                 .noneMatch(each -> each.isWait() || each.kind().equals("step"));
+        hasOperations = History.hasOperations(entries);
         hasOwnEntries = entries.stream().anyMatch(each -> !each.isDerived() && !each.isAside());
         for (History.Entry each : entries) {
             if (each.operation().isCheckpoint()) {
@@ -251,7 +256,9 @@ final class HistoryCursor {
         Optional<String> why = check.beforeNew(operation);
         if (why.isPresent()) {
             throw parent.block(why.get());
-        } else if (isInPast()) {
+        }
+        parent.codeCheck().beforeAdding(parent, check.hasRepeatedAll());
+        if (isInPast()) {
             History.Operation newest = ahead.sequencedKeySet().getLast();
             if (WARNED_KINDS.contains(operation.kind())) {
                 run.warnings().addedInPast(run.claim(), operation, newest);

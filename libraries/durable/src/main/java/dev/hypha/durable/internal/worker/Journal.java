@@ -140,7 +140,7 @@ public final class Journal {
                         .add(
                                 run.runId(),
                                 unconfirmed.stream()
-                                        .filter(each -> each.kind().equals("answer"))
+                                        .filter(Answers.Entry::isAnswer)
                                         .map(Answers.Entry::provisional)
                                         .toList());
             }

@@ -37,6 +37,7 @@ public final class Parent {
     private final Steps steps;
     private final Journal journal;
     private final SwallowedStops swallowedStops;
+    private final CodeCheck codeCheck;
     private final ReplayCheck replayCheck;
     private final HistoryCursor history;
     private final Publisher published = new Publisher(this);
@@ -58,7 +59,8 @@ public final class Parent {
         this.steps = new Steps(this, run);
         this.journal = new Journal(this, run);
         this.swallowedStops = new SwallowedStops(run);
-        this.replayCheck = new ReplayCheck(run);
+        this.codeCheck = new CodeCheck(run, () -> runs.codeOf(run));
+        this.replayCheck = new ReplayCheck(run, codeCheck);
         this.history = new HistoryCursor(this, run, replayCheck);
         holds(run.claim().call().arguments().size());
     }
@@ -89,6 +91,14 @@ public final class Parent {
 
     HistoryCursor history() {
         return history;
+    }
+
+    CodeCheck codeCheck() {
+        return codeCheck;
+    }
+
+    public StoredValues storedValues() {
+        return new StoredValues(this);
     }
 
     ReplayCheck replayCheck() {

@@ -165,7 +165,8 @@ public record ParentWaits(Parent parent, Run run) {
         }
         boolean isSettled = wait.state() == Waits.State.READ || wait.state() == Waits.State.CONFIRMED;
         Optional<String> doubt = isSettled ? Optional.empty() : Signals.misspelling(json, value);
-        boolean blocks = doubt.isPresent() && (run.context().strictSignals() || wait.state() == Waits.State.DOUBTED);
+        boolean blocks =
+                doubt.isPresent() && (run.context().rules().strictSignals() || wait.state() == Waits.State.DOUBTED);
         if (!mark(key, wait, blocks ? Waits.State.DOUBTED : Waits.State.READ)) {
             return Optional.empty();
         } else if (blocks) {

@@ -67,7 +67,8 @@ record ReceivedMessage<T>(Parent parent, Waits.Key takenBy, String key, T value)
         } catch (IllegalArgumentException e) {
             throw parent.block("the stored reply to the " + this + " is damaged. Restore it, or cancel the call");
         }
-        if (comparison == ReplyComparison.DIFFERENT && !parent.run().context().strictReplay()) {
+        if (comparison == ReplyComparison.DIFFERENT
+                && !parent.run().context().rules().strictReplay()) {
             parent.run().warnings().answeredDifferently(parent.run().claim(), key);
         } else if (comparison != ReplyComparison.SAME) {
             String now = comparison == ReplyComparison.DIFFERENT
@@ -75,8 +76,13 @@ record ReceivedMessage<T>(Parent parent, Waits.Key takenBy, String key, T value)
                     : given.refusal().isPresent() ? "refuses" : "accepts";
             String change = (stored.refusal().isPresent() ? "refused the " : "replied to the ") + this
                     + ", which this code " + now;
-            throw parent.block("in '" + takenBy.name() + "' it has " + change
-                    + ". Deploy code that gives the same answer there, and put the change under Durable.patched");
+            Optional<String> why = parent.codeCheck()
+                    .judge(new Mismatch(
+                            "in '" + takenBy.name() + "' it has " + change,
+                            "Deploy code that gives the same answer there, and put the change under Durable.patched"));
+            if (why.isPresent()) {
+                throw parent.block(why.get());
+            }
         }
     }
 

@@ -39,9 +39,11 @@ import org.jspecify.annotations.Nullable;
 /// The positions of entries that were added among older ones say nothing about the order of the code, so only their
 /// messages block. The exception is a detour around a failed branch ([FailedAttempts]).
 ///
-/// Other steps and messages that it owes at its end get a warning. The checks return why the run must be blocked.
+/// Other steps and messages that it owes at its end get a warning, and so does all of this if the [CodeCheck] finds the
+/// code unchanged. The checks return why the run must be blocked.
 final class ReplayCheck {
     private final Run run;
+    private final CodeCheck code;
     private final Map<History.Operation, History.Entry> owed = new LinkedHashMap<>();
     private final OwedMarkers markers = new OwedMarkers();
     private final Set<History.Operation> madeBeforeLoading = new LinkedHashSet<>();
@@ -61,14 +63,20 @@ final class ReplayCheck {
     private @Nullable Map<History.Operation, History.Received> received;
     private boolean isLoaded;
 
-    ReplayCheck(Run run) {
+    ReplayCheck(Run run, CodeCheck code) {
         this.run = run;
+        this.code = code;
     }
 
     /// Precedes the first operation of the run.
     void excuse(FailedAttempts.Lists lists) {
         ofFailedAttempts.addAll(lists.unrepeated());
         detour.addAll(lists.detour());
+    }
+
+    /// Whether the run has begun at the top, and owes nothing that another version could have made.
+    boolean hasRepeatedAll() {
+        return isLoaded && run.restoredCheckpoint().isEmpty() && owed.isEmpty();
     }
 
     /// Whether only what failed attempts have made is left to repeat.
@@ -148,26 +156,32 @@ final class ReplayCheck {
                         .filter(each -> markers.contains(each.operation()) && each.precedes(next))
                         .filter(each -> !mayDivergeBefore(next, each.operation()))
                         .findFirst()
-                        .map(marker -> otherBranch(marker.operation(), next.operation(), operation)));
+                        .map(marker -> otherBranch(marker.operation(), next.operation(), operation)))
+                .flatMap(code::judge);
     }
 
     /// Whether unchanged code can come to something new here, although it owes the marker.
     private boolean mayDivergeBefore(History.Entry next, History.Operation marker) {
         boolean mayLeaveItOut = run.attempt() > 1
                 && run.restoredCheckpoint().isPresent()
-                && !run.context().strictReplay()
+                && !run.context().rules().strictReplay()
                 && ofFailedAttempts.contains(marker)
                 && !markers.isDoubted(marker);
         return mayLeaveItOut || (ofFailedAttempts.contains(next.operation()) && markers.wasMadeAlike(marker, next));
     }
 
-    private String otherBranch(History.Operation marker, History.Operation stored, History.Operation given) {
+    private Mismatch otherBranch(History.Operation marker, History.Operation stored, History.Operation given) {
         String difference = describe(stored) + ", where this code has " + given;
+        boolean showsOtherCode = !ofFailedAttempts.contains(marker);
         return markers.isDoubted(marker)
-                ? "code without " + marker + " has gone on to " + difference
-                        + ". Deploy that code, or give the marker a new name"
-                : "it has taken the new branch of " + marker + " and gone on to " + difference
-                        + ". Deploy code that has the marker";
+                ? new Mismatch(
+                        "code without " + marker + " has gone on to " + difference,
+                        "Deploy that code, or give the marker a new name",
+                        showsOtherCode)
+                : new Mismatch(
+                        "it has taken the new branch of " + marker + " and gone on to " + difference,
+                        "Deploy code that has the marker",
+                        showsOtherCode);
     }
 
     private String describe(History.Operation stored) {
@@ -180,25 +194,28 @@ final class ReplayCheck {
     }
 
     Optional<String> beforeNewMessage(DurableStore store, String topic) {
-        return owed.isEmpty() ? Optional.empty() : lostMessage(store, Set.of(topic), "goes on");
+        return owed.isEmpty()
+                ? Optional.empty()
+                : lostMessage(store, Set.of(topic), "goes on").flatMap(code::judge);
     }
 
     Optional<String> beforeContinuing(DurableStore store) {
         if (owesNothing(store)) {
             return Optional.empty();
         }
-        Optional<String> why = lostMessage(store, topics, "continues as new")
+        Optional<Mismatch> why = lostMessage(store, topics, "continues as new")
                 .or(() -> skipped()
                         .filter(each -> each.startsWork() || received(store).containsKey(each))
                         .findFirst()
                         .filter(each -> !standsAt(each))
-                        .map(each -> "this code continues as new before " + describe(each)
-                                + ", which would be deleted with the history. Deploy code that gets there, and put the"
-                                + " change under Durable.patched"));
+                        .map(each -> new Mismatch(
+                                "this code continues as new before " + describe(each)
+                                        + ", which would be deleted with the history",
+                                "Deploy code that gets there, and put the change under Durable.patched")));
         if (why.isEmpty()) {
             warnOfOwed(store);
         }
-        return why;
+        return why.flatMap(code::judge);
     }
 
     /// What the current attempt has done after all that the run has repeated.
@@ -211,7 +228,7 @@ final class ReplayCheck {
     }
 
     private boolean standsAt(History.Operation owedWork) {
-        return !run.context().strictReplay()
+        return !run.context().rules().strictReplay()
                 && owedWork.kind().equals("step")
                 && skipped().toList().getLast().equals(owedWork);
     }
@@ -231,11 +248,11 @@ final class ReplayCheck {
         if (owesNothing(store)) {
             return Optional.empty();
         }
-        Optional<String> why = lostMessage(store, topics, "ends");
+        Optional<Mismatch> why = lostMessage(store, topics, "ends");
         if (why.isEmpty()) {
             warnOfOwed(store);
         }
-        return why;
+        return why.flatMap(code::judge);
     }
 
     private boolean owesNothing(DurableStore store) {
@@ -255,14 +272,15 @@ final class ReplayCheck {
                         || (run.restoredCheckpoint().isPresent() && !detour.contains(entry.operation())));
     }
 
-    private Optional<String> lostMessage(DurableStore store, Set<String> read, String verb) {
+    private Optional<Mismatch> lostMessage(DurableStore store, Set<String> read, String verb) {
         return received(store).entrySet().stream()
                 .filter(each -> !ofFailedAttempts.contains(each.getKey())
                         && !isExcusedAddition(Objects.requireNonNull(owed.get(each.getKey())))
                         && each.getValue().topic().filter(read::contains).isPresent())
                 .findFirst()
-                .map(each -> "this code " + verb + " without " + each.getValue()
-                        + ". Deploy code that receives it there, and put the change under Durable.patched");
+                .map(each -> new Mismatch(
+                        "this code " + verb + " without " + each.getValue(),
+                        "Deploy code that receives it there, and put the change under Durable.patched"));
     }
 
     /// What the owed waits have got, in their order.

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One run of a claimed call: how it starts, is stopped, and ends. Thread safe.
@@ -77,7 +78,7 @@ public final class Run implements StoredRun {
         this.code = code;
         this.waits = new RunWaits(runs, this, slots);
         this.deadline = new RunDeadline(runs, this);
-        this.replay = new Replay(claim, this::cancel);
+        this.replay = new Replay(claim, this::cancel, context().rules().cancelDelay(), this::warnOfDelayedCancel);
     }
 
     public Claim claim() {
@@ -209,6 +210,12 @@ public final class Run implements StoredRun {
         request(Stop.CANCEL, Optional.empty());
     }
 
+    private synchronized void warnOfDelayedCancel() {
+        if (!over) {
+            warnings().cancelledBeforeFirstStep(claim);
+        }
+    }
+
     /// Stops the run, so that another one can take its place.
     void handBack() {
         request(
@@ -319,6 +326,16 @@ public final class Run implements StoredRun {
         progress.ifPresent(ProgressWatch::pause);
         try {
             return waits.during(reason, wait);
+        } finally {
+            progress.ifPresent(ProgressWatch::resume);
+        }
+    }
+
+    /// Does work of Hypha's own, whose time does not count against the progress timeout.
+    <T> T withoutProgress(Supplier<T> work) {
+        progress.ifPresent(ProgressWatch::pause);
+        try {
+            return work.get();
         } finally {
             progress.ifPresent(ProgressWatch::resume);
         }

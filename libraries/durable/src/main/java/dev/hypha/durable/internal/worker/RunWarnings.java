@@ -129,6 +129,38 @@ final class RunWarnings {
         }
     }
 
+    void differs(Claim claim, Mismatch mismatch, WorkflowRules.Replays rule) {
+        String function = claim.call().kind().function();
+        if (reported.add("mismatch " + claim.call().kind().unit() + " of " + function)) {
+            warnOfReplay(
+                    "HYP-DUR-046 the workflow '{}' of {} differs from its history: {}. It goes on, because {}",
+                    claim.id(),
+                    function,
+                    mismatch.difference(),
+                    rule == WorkflowRules.Replays.LENIENT
+                            ? "durable.lenient-replay is set; check its state"
+                            : "its code is not known to have changed; check its state. Take clocks and random numbers from Durable.now and Durable.random, and other data from steps. durable.strict-replay would block it");
+        }
+    }
+
+    void cancelledBeforeFirstStep(Claim claim) {
+        LOG.warn(
+                "HYP-DUR-047 the workflow '{}' of {} was cancelled after it had continued as new, and has begun no step or wait within {}. The compensations that it has not stored again do not run. If it needs longer to store them, raise durable.cancel-delay",
+                claim.id(),
+                claim.call().kind().function(),
+                Durations.text(context.rules().cancelDelay()));
+    }
+
+    void keepsPlacement(Claim claim) {
+        String function = claim.call().kind().function();
+        if (reported.add("placement of " + function)) {
+            LOG.warn(
+                    "HYP-DUR-048 the workflow '{}' of {} continues as new, and keeps its placement. An earlier release has begun it, which may have dropped that. To drop it, give the next call on(Placement.ANY), or set durable.keep-options: false",
+                    claim.id(),
+                    function);
+        }
+    }
+
     void overtakesUndoing(Claim claim, String step) {
         LOG.warn(
                 "HYP-DUR-036 the workflow '{}' of {} begins the step '{}', although a compensation of a failed step of the same function is a dead letter. A retry of that may undo the new step; see 'hypha durable timeline' first",

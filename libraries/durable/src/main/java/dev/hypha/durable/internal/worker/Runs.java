@@ -1,8 +1,12 @@
 package dev.hypha.durable.internal.worker;
 
+import dev.hypha.core.internal.bridge.CodeHashes;
 import dev.hypha.core.internal.bridge.Heap;
 import dev.hypha.durable.internal.data.Millis;
 import dev.hypha.durable.internal.store.Report;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.StableHash;
+import dev.hypha.spi.UnitNames;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -19,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The runs of one worker, and what they hand to its thread: reports, notes, timers and free slots. Thread safe.
@@ -38,6 +43,7 @@ final class Runs {
     private final Set<Run> changed = ConcurrentHashMap.newKeySet();
     private final NavigableSet<Timer> timers =
             new ConcurrentSkipListSet<>(Comparator.comparingLong(Timer::expires).thenComparingLong(Timer::number));
+    private final Map<Long, Supplier<CodeHashes>> codeByFunction = new ConcurrentHashMap<>();
     private final AtomicLong timerNumbers = new AtomicLong();
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile long storeTime;
@@ -67,6 +73,20 @@ final class Runs {
 
     RunWarnings warnings() {
         return warnings;
+    }
+
+    /// A version of a unit never changes, and must not be kept in memory.
+    CodeHashes codeOf(Run run) {
+        String unit = run.claim().call().kind().unit();
+        FunctionDescriptor<?, ?> function = run.call().function();
+        if (UnitNames.isPinned(unit)) {
+            return new CodeHashes(StableHash.of(unit), StableHash.of(unit));
+        }
+        return (unit.isEmpty()
+                        ? codeByFunction.computeIfAbsent(
+                                function.id(), _ -> context.host().watchCode(function))
+                        : context.host().watchCode(function))
+                .get();
     }
 
     WaitingBudget<Parent> budget() {

@@ -4,7 +4,6 @@ import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Errors;
-import dev.hypha.durable.internal.data.Signals;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.Report;
 import dev.hypha.durable.internal.store.Waits;
@@ -14,11 +13,14 @@ import java.util.Optional;
 /// about the work so far, so that must not be undone. Only the store knows what is a saga: a run may throw before its
 /// first operation.
 final class SagaGuard {
+    /// The data of an exception has only the start of a long message.
+    private static final int COMPARED_CHARS = 300;
+
     private SagaGuard() {}
 
     /// A signal that a function could not read.
     ///
-    /// @param problem how the message of its exception begins
+    /// @param problem what is wrong with it; the function has got an exception whose message has these words
     record BadSignal(Waits.Key key, Waits.Wait stored, String problem) {
         String advice() {
             return problem
@@ -26,7 +28,7 @@ final class SagaGuard {
         }
 
         boolean hasCaused(ThrowableData thrown) {
-            return thrown.message().contains(Errors.BAD_VALUE + " " + Signals.named(key.name()))
+            return thrown.message().contains(problem.substring(0, Math.min(problem.length(), COMPARED_CHARS)))
                     || thrown.cause().filter(this::hasCaused).isPresent();
         }
     }

@@ -203,7 +203,7 @@ public final class Steps {
     }
 
     /// Waits until nothing below the workflow is unfinished, and ends the run.
-    public Error continueAsNew(EncodedCall next, Watch watch) throws InterruptedException {
+    public Error continueAsNew(EncodedCall next, boolean keepsPlacement, Watch watch) throws InterruptedException {
         String reason = "awaits the end of its steps and their compensations, to continue as new";
         parent.requireRepeatable("continueAsNew");
         parent.begin("continueAsNew");
@@ -212,6 +212,9 @@ public final class Steps {
         parent.blockIf(parent.replayCheck()::beforeContinuing);
         parent.published().store();
         awaitEach(reason, store -> store.undoing().unfinishedBelow(run.runId().seq()), watch);
+        if (keepsPlacement && parent.codeCheck().isInherited()) {
+            run.warnings().keepsPlacement(run.claim());
+        }
         return parent.suspend(new Report.Continued(run.runId(), next));
     }
 

@@ -277,7 +277,13 @@ public final class Worker {
             return;
         }
         for (long cancelled : store.claims().takeNotices(notices)) {
-            runs.find(cancelled).ifPresent(it -> it.replay().cancel());
+            runs.find(cancelled).ifPresent(it -> {
+                if (it.isRepeatable() && store.compensations().hasCarried(cancelled)) {
+                    it.replay().cancelAfterFirstStep();
+                } else {
+                    it.replay().cancel();
+                }
+            });
         }
         notices.forEach(seq -> runs.find(seq).ifPresent(Run::notice));
         notices.clear();

@@ -16,8 +16,6 @@ import java.util.function.Supplier;
 /// @param store opens the store on first use, and throws [dev.hypha.durable.DurableException] as long as it cannot
 /// @param concurrency how many calls run at once, without those that wait
 /// @param waitingBytes the heap for those that wait
-/// @param strictSignals whether a signal that looks misspelt blocks its call
-/// @param strictReplay whether differences that may be harmless block a replay
 /// @param storesExceptionFields empty if nobody has chosen: they are stored, with a warning
 public record WorkerContext(
         NodeId node,
@@ -29,8 +27,7 @@ public record WorkerContext(
         long waitingBytes,
         Duration lease,
         Duration retention,
-        boolean strictSignals,
-        boolean strictReplay,
+        WorkflowRules rules,
         Optional<Boolean> storesExceptionFields) {
 
     /// The node and its cluster, as far as a worker needs them.

@@ -1,0 +1,46 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.durable.internal.data.CodeStamp;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/// Keeps the [CodeStamp] of each history. It is stored before the first entry, so a history without one is of an
+/// earlier release.
+public final class CodeStamps {
+    private final Database database;
+
+    CodeStamps(Database database) {
+        this.database = database;
+    }
+
+    public Optional<CodeStamp> of(long seq) {
+        return database.read(sql -> sql.first(
+                "SELECT value FROM $waits WHERE seq = ? AND kind = 'code'",
+                row -> CodeStamp.read(Sql.text(row, "value")),
+                seq));
+    }
+
+    /// Returns false if this is not the current run.
+    public boolean put(RunId run, CodeStamp stamp) {
+        return database.run(Database.Mode.BRIEF_SINGLE, true, sql -> put(sql, run, stamp));
+    }
+
+    static boolean put(Sql sql, RunId run, CodeStamp stamp) throws SQLException {
+        return sql.update("""
+                INSERT INTO $waits (seq, kind, name, value) SELECT seq, ?, '', ? FROM $queue WHERE {run}
+                ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value
+                """, RowKind.CODE, stamp.write(), run.seq(), run.token()) > 0;
+    }
+
+    /// Whether a worker of the sixth release has run a history that has no stamp. Most histories do not show it. What
+    /// senders and operators write does not count, because theirs may be another release than the worker's.
+    public boolean isOfSixthRelease(long seq) {
+        return database.read(sql -> sql.exists("""
+                SELECT 1 FROM $waits WHERE seq = ? AND kind IN ('unrepeated', 'detour')
+                UNION ALL SELECT 1 FROM $waits WHERE seq = ? AND kind = 'attempt' AND value <> '0'
+                UNION ALL SELECT 1 FROM $waits WHERE seq = ? AND kind = 'history' AND state = 'aside'
+                    AND (name LIKE 'unpatched %' OR name LIKE 'unasked %' OR name LIKE 'reasked %')
+                LIMIT 1
+                """, seq, seq, seq));
+    }
+}
