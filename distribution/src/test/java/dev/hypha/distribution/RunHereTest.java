@@ -75,6 +75,22 @@ class RunHereTest extends RunFixture {
                 finish(probe).lines().filter(it -> it.contains("HYP-NET-017")).count() <= 1, probe::output);
     }
 
+    @Test
+    void aWorkerThatStopsAnsweringIsReplacedLongBeforeTheGraceEnds() throws Exception {
+        ChildJvm probe = run("--workers", 1, PROBE);
+        ask(probe, "greet hello");
+
+        Programs.run(
+                "kill",
+                "-STOP",
+                probe.process().children().findFirst().orElseThrow().pid());
+
+        probe.await("worker-1: the worker is lost (it has stopped answering");
+        probe.await("worker-1: the worker is back");
+        ask(probe, "greet again");
+        assertHas(finish(probe), "[worker-1] printed again");
+    }
+
     private static String nodesInConsole(ChildJvm run) throws Exception {
         URI nodes = URI.create(run.awaitGroup("the console is at (\\S+)#") + "api/v1/nodes");
         HttpRequest request = HttpRequest.newBuilder(nodes)

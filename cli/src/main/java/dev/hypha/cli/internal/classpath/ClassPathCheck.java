@@ -162,6 +162,9 @@ public final class ClassPathCheck {
         if (checksApplication) {
             warnings.add(OF_BEANS);
         }
+        if (isOfRun && loader.hasCopies()) {
+            isolation = Optional.of(loader.forRun());
+        }
         for (ClassPathEntry entry : user) {
             SharedPackages.Overlap overlap = shared.with(entry);
             boolean isCopy = overlap.isCopy(); // even a copy would find Hypha's jars as its plug-ins

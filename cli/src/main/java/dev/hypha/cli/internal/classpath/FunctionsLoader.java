@@ -3,18 +3,26 @@ package dev.hypha.cli.internal.classpath;
 import dev.hypha.spi.internal.CopyableLoader;
 import dev.hypha.spi.internal.SharedApi;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.JarURLConnection;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.security.CodeSource;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.util.Arrays;
 import java.util.Enumeration;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Gives the user's functions their own versions of libraries that Hypha has too. It loads the user's jars, and then
 /// Hypha's libraries a second time, so that these link against the user's versions. Only the API is shared.
@@ -34,6 +42,9 @@ public final class FunctionsLoader extends URLClassLoader implements CopyableLoa
     private final URLClassLoader own;
     private final List<String> shared;
 
+    /// The [JarOrigin]s, by the URLs of the copies.
+    private final Map<String, URL> origins = new HashMap<>();
+
     /// @param others all entries of the class path that are not the user's
     public FunctionsLoader(List<ClassPathEntry> user, List<ClassPathEntry> others) throws MalformedURLException {
         this(
@@ -50,6 +61,50 @@ public final class FunctionsLoader extends URLClassLoader implements CopyableLoa
         own = new URLClassLoader(Arrays.copyOfRange(entries, userEntries, entries.length), null);
         shared = Stream.concat(SharedApi.prefixes(this, hypha()).stream(), ONCE.stream())
                 .toList();
+        for (URL each : user.getURLs()) {
+            JarOrigin.of(Path.of(URI.create(each.toString())))
+                    .ifPresent(origin -> origins.put(each.toString(), origin));
+        }
+    }
+
+    /// Whether some classes report another place than that from which they are loaded.
+    boolean hasCopies() {
+        return !origins.isEmpty();
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        @Nullable URL file = hasCopies() ? findResource(name.replace('.', '/') + ".class") : null;
+        try {
+            if (file != null && file.openConnection() instanceof JarURLConnection entry) {
+                @Nullable URL origin = origins.get(entry.getJarFileURL().toString());
+                if (origin != null) {
+                    return defineFrom(name, entry, origin);
+                }
+            }
+        } catch (IOException e) {
+            throw new ClassNotFoundException(name, e);
+        }
+        return super.findClass(name);
+    }
+
+    private Class<?> defineFrom(String name, JarURLConnection entry, URL origin) throws IOException {
+        byte[] bytes;
+        try (InputStream in = entry.getInputStream()) {
+            bytes = in.readAllBytes();
+        }
+        String packageName = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+        synchronized (origins) { // two threads may load the first classes of a package
+            if (!packageName.isEmpty() && getDefinedPackage(packageName) == null && entry.getManifest() != null) {
+                definePackage(packageName, entry.getManifest(), origin);
+            }
+        }
+        return defineClass(
+                name,
+                bytes,
+                0,
+                bytes.length,
+                new CodeSource(origin, entry.getJarEntry().getCodeSigners()));
     }
 
     @Override

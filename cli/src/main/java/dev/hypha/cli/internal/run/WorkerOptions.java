@@ -114,13 +114,17 @@ final class WorkerOptions {
     /// @param elsewhere the kinds of other machines that the user has given options for
     /// @throws IllegalArgumentException if the options do not fit together
     Workers workers(List<HostOptions> elsewhere, Map<String, String> environment, RunCache cache, Messages messages) {
-        Duration grace = Optional.ofNullable(settings.get(Workers.GRACE_KEY))
+        Optional<Duration> grace = Optional.ofNullable(settings.get(Workers.GRACE_KEY))
                 .or(() -> Optional.ofNullable(environment.get("HYPHA_RECONNECT_GRACE"))
                         .filter(text -> !text.isBlank()))
-                .map(WorkerOptions::grace)
-                .orElse(Workers.DEFAULT_GRACE);
+                .map(WorkerOptions::grace);
         HostSetup setup = new HostSetup(
-                port, Optional.ofNullable(workdir), size(), grace, new Shipment(cache, messages), messages);
+                port,
+                Optional.ofNullable(workdir),
+                size(),
+                grace.orElse(Workers.DEFAULT_GRACE),
+                new Shipment(cache, messages),
+                messages);
         HostGroup group = elsewhere.isEmpty() ? localHosts() : otherHosts(elsewhere, setup);
         List<String> names = group.hosts().stream().map(Host::name).toList();
         return new StartedWorkers(group, WorkerTraits.of(labels, resources, names), grace, messages);

@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.run;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.cli.internal.run.program.MainMethod;
@@ -9,6 +10,7 @@ import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -102,6 +104,27 @@ class ProgramFilesTest extends ProgramFixture {
         try (Stream<Path> all = Files.walk(folder.resolve("cache"))) {
             assertEquals(
                     third.jars(), all.filter(file -> file.endsWith("shop.jar")).toList());
+        }
+    }
+
+    @Test
+    void theClassesOfACopyReportThePlaceOfTheOriginal() throws Exception {
+        write("src/shop/cli/Job.java", "package shop.cli; public class Job { void main() {} }");
+        write("src/shop/util/Home.java", """
+                package shop.util;
+                public class Home { static Object place() { return Home.class.getProtectionDomain().getCodeSource(); } }""");
+        Path jar = Files.copy(read(folder.resolve("src")).jars().getFirst(), folder.resolve("shop.jar"));
+
+        Program program = read(jar);
+
+        assertNotEquals(jar, program.jars().getFirst());
+        for (String each : List.of("shop.cli.Job", "shop.util.Home")) {
+            URL place = program.classes()
+                    .loadClass(each)
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation();
+            assertEquals(jar.toRealPath(), Path.of(place.toURI()));
         }
     }
 

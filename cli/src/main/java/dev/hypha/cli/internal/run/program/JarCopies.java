@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.run.program;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.hypha.cli.internal.classpath.JarOrigin;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.spi.internal.Digest;
 import java.io.IOException;
@@ -9,14 +10,17 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/// Copies a program's jars into the cache, so that a build during the run changes nothing. A jar whose code asks
-/// where it is stays there, because it may read or write files beside itself.
+/// Copies a program's jars into the cache, so that a build during the run changes nothing.
+///
+/// Code that asks where its jar is may read or write files beside it. So the classes of a copy report the place of the
+/// original. A jar that is likely to ask stays there, because the URLs of its resources would still name the copy.
 final class JarCopies {
     private final RunCache cache;
     private final PrintWriter warnings;
@@ -26,8 +30,27 @@ final class JarCopies {
         this.warnings = warnings;
     }
 
+    /// Returns the jars from which a program runs.
+    ///
+    /// @param named its own jar, and then its libraries
+    List<Path> ofAll(List<Path> named, String mainClass) throws IOException {
+        boolean someAsk = false;
+        for (Path each : named) {
+            someAsk |= !cache.has(each) && !HyphaModules.isOnClassPath(each) && asksForItsPlace(each, Optional.empty());
+        }
+        List<Path> jars = new ArrayList<>();
+        for (Path each : named) {
+            Path jar = jars.isEmpty() ? ofProgram(each, mainClass) : ofLibrary(each);
+            if (someAsk && !jar.equals(each)) { // it takes a class loader of Hypha's on each worker
+                JarOrigin.note(jar, each);
+            }
+            jars.add(jar);
+        }
+        return jars;
+    }
+
     /// Only classes of the main class's domain count, such as `com.example`: most fat jars have a library that asks.
-    Path ofProgram(Path jar, String mainClass) throws IOException {
+    private Path ofProgram(Path jar, String mainClass) throws IOException {
         if (!cache.has(jar) && asksForItsPlace(jar, Optional.of(domainOf(mainClass.replace('.', '/'))))) {
             warnings.println(
                     "hypha: " + jar.getFileName()
@@ -37,7 +60,7 @@ final class JarCopies {
         return of(jar);
     }
 
-    Path ofLibrary(Path jar) throws IOException {
+    private Path ofLibrary(Path jar) throws IOException {
         return cache.has(jar) || HyphaModules.isOnClassPath(jar) || asksForItsPlace(jar, Optional.empty())
                 ? jar
                 : of(jar);

@@ -135,10 +135,7 @@ public record ProgramReader(RunCache cache, PrintWriter warnings, Map<String, St
                 : findMainClass(named.iterator().next(), request.first());
 
         JarCopies copies = new JarCopies(cache, warnings);
-        Set<Path> jars = new LinkedHashSet<>();
-        for (Path each : named) {
-            jars.add(jars.isEmpty() ? copies.ofProgram(each, mainClass) : copies.ofLibrary(each));
-        }
+        Set<Path> jars = new LinkedHashSet<>(copies.ofAll(List.copyOf(named), mainClass));
         for (Path each : application.libraries()) {
             if (!HyphaModules.replace(each)) {
                 jars.add(copies.of(cache.asJar(each)));

@@ -43,14 +43,14 @@ record SourceResources(RunCache cache, PrintWriter warnings) {
         }
         StringBuilder inputs = new StringBuilder(jar.toString());
         for (Path each : files) {
-            inputs.append('\n').append(folder.relativize(each)).append(' ').append(Digest.of(each));
+            inputs.append('\n').append(nameOf(each, folder)).append(' ').append(Digest.of(each));
         }
         return cache.version(
                 sources, Digest.of(UTF_8.encode(inputs.toString())), String.valueOf(jar.getFileName()), made -> {
                     try (FileSystem content = FileSystems.newFileSystem(
                             Files.copy(jar, cache.newFolder().resolve("all.jar")))) {
                         for (Path each : files) {
-                            Path entry = content.getPath("/" + folder.relativize(each));
+                            Path entry = content.getPath("/" + nameOf(each, folder));
                             if (!Files.exists(entry)) { // else an earlier compilation has left it in the folder
                                 Files.createDirectories(Objects.requireNonNull(entry.getParent()));
                                 Files.copy(each, entry);
@@ -65,7 +65,12 @@ record SourceResources(RunCache cache, PrintWriter warnings) {
                 });
     }
 
-    private List<Path> choose(Path folder) {
+    /// A URI has the bytes of a name, which a string loses if the locale lacks its letters.
+    private static String nameOf(Path file, Path folder) {
+        return folder.toUri().relativize(file.toUri()).getPath();
+    }
+
+    private List<Path> choose(Path folder) throws IOException {
         List<Part> parts = new ArrayList<>();
         for (Path top : candidatesIn(folder)) {
             List<Path> files = new ArrayList<>();
@@ -93,10 +98,10 @@ record SourceResources(RunCache cache, PrintWriter warnings) {
     }
 
     /// Returns the bytes, and stops when they are too many.
-    private long collect(Path path, List<Path> files) {
+    private long collect(Path path, List<Path> files) throws IOException {
         if (Files.isRegularFile(path)) {
             files.add(path);
-            return Math.max(FILE_BYTES_MIN, path.toFile().length());
+            return Math.max(FILE_BYTES_MIN, Files.size(path));
         }
         long bytes = 0;
         for (Iterator<Path> all = candidatesIn(path).iterator(); all.hasNext() && bytes <= BYTES_MAX; ) {
@@ -106,11 +111,15 @@ record SourceResources(RunCache cache, PrintWriter warnings) {
     }
 
     private List<Path> candidatesIn(Path folder) {
-        return Stream.of(Objects.requireNonNullElse(folder.toFile().list(), new String[0]))
-                .filter(NO_RESOURCE.asMatchPredicate().negate())
-                .sorted()
-                .map(folder::resolve)
-                .filter(each -> Files.isReadable(each) && !cache.has(each.toAbsolutePath()))
-                .toList();
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.filter(each -> !NO_RESOURCE
+                            .matcher(String.valueOf(each.getFileName()))
+                            .matches())
+                    .filter(each -> Files.isReadable(each) && !cache.has(each.toAbsolutePath()))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            return List.of(); // such as a socket, or a folder of another user
+        }
     }
 }

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 
 /// A worker that is a child of this JVM.
 final class PipedWorker extends WorkerProcess {
@@ -24,6 +25,7 @@ final class PipedWorker extends WorkerProcess {
     private final OutputBuffer printed = new OutputBuffer(System::nanoTime);
     private final Thread reader = thread("output").unstarted(this::read);
     private final BackgroundLoop heartbeats;
+    private volatile boolean wasSilent;
 
     PipedWorker(Process process, WorkerOutput output, WorkerList list) {
         this.process = process;
@@ -76,7 +78,18 @@ final class PipedWorker extends WorkerProcess {
         int exitCode = process.waitFor();
         reader.join(WorkerMain.LAST_OUTPUT_MAX);
         showOutput();
-        return causeOf(exitCode);
+        return wasSilent
+                ? "it has stopped answering, and was killed; to wait for it instead, add --setting " + Workers.GRACE_KEY
+                        + "=5m"
+                : causeOf(exitCode);
+    }
+
+    /// It cannot end its children itself.
+    void killSilent() {
+        wasSilent = true;
+        List<ProcessHandle> children = process.descendants().toList();
+        process.toHandle().destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
     }
 
     @Override

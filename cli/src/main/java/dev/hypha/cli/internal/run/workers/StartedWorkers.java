@@ -13,9 +13,11 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Workers that start and end with the program, one on each [Host]. They start in parallel. The program waits for
@@ -42,6 +45,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     private final HostGroup group;
     private final WorkerTraits traits;
     private final Duration grace;
+    private final boolean hasChosenGrace;
     private final Messages messages;
     private final RunAuthority authority;
     private final WorkerList list = new WorkerList();
@@ -60,10 +64,12 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
     /// The program's first client, which starts while the workers do.
     private final AtomicReference<@Nullable ClusterRuntime> prepared = new AtomicReference<>();
 
-    public StartedWorkers(HostGroup group, WorkerTraits traits, Duration grace, Messages messages) {
+    /// @param chosenGrace empty if the user has set none
+    public StartedWorkers(HostGroup group, WorkerTraits traits, Optional<Duration> chosenGrace, Messages messages) {
         this.group = group;
         this.traits = traits;
-        this.grace = grace;
+        this.grace = chosenGrace.orElse(DEFAULT_GRACE);
+        this.hasChosenGrace = chosenGrace.isPresent();
         this.messages = messages;
         RunLog.start();
         group.hosts().forEach(Host::connect);
@@ -89,6 +95,30 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
             supervisors.add(new Supervisor(host, sent, this, list, messages));
         }
         supervisors.forEach(Supervisor::start);
+        if (areOnThisMachine() && !hasChosenGrace && !mayBeDebugged(run)) {
+            watchForSilence();
+        }
+    }
+
+    /// A worker at a breakpoint is silent too.
+    private static boolean mayBeDebugged(RunDescription run) {
+        return Stream.concat(run.workerArguments().stream(), Stream.ofNullable(System.getenv("JAVA_TOOL_OPTIONS")))
+                .anyMatch(each -> each.contains("jdwp"));
+    }
+
+    private void watchForSilence() {
+        SilentWorkers silent = new SilentWorkers();
+        new BackgroundLoop(WorkerProcess.thread("silence"), () -> {
+                    if (hasEnded) {
+                        return BackgroundLoop.END;
+                    }
+                    Set<String> names = silent.look(clients);
+                    supervisors.stream()
+                            .filter(each -> names.contains(each.name()))
+                            .forEach(Supervisor::killSilent);
+                    return SilentWorkers.PERIOD;
+                })
+                .start();
     }
 
     @Override

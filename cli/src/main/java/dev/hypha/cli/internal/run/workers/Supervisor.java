@@ -150,6 +150,15 @@ final class Supervisor {
         lastProblem = problem;
     }
 
+    /// Ends a worker of this machine that does not answer, so that its calls are lost and another one starts.
+    void killSilent() {
+        worker.ifPresent(it -> {
+            if (it instanceof PipedWorker local) {
+                local.killSilent();
+            }
+        });
+    }
+
     /// Sends the list of workers now.
     void heartbeat() {
         worker.ifPresent(WorkerProcess::heartbeat);

@@ -1,0 +1,32 @@
+package dev.hypha.cli.internal.classpath;
+
+import dev.hypha.spi.internal.AtomicFiles;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Where the original of a copied jar lies. It is a file beside the copy, so each JVM of this machine finds it, and no
+/// other does.
+public final class JarOrigin {
+    private JarOrigin() {}
+
+    /// Lets the classes of a copy report the place of its original.
+    public static void note(Path copy, Path original) throws IOException {
+        AtomicFiles.replace(fileOf(copy), original.toRealPath().toUri().toASCIIString(), AtomicFiles.USUAL);
+    }
+
+    static Optional<URL> of(Path jar) {
+        try {
+            return Optional.of(URI.create(Files.readString(fileOf(jar))).toURL());
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Path fileOf(Path jar) {
+        return jar.resolveSibling(jar.getFileName() + ".hypha-origin");
+    }
+}
