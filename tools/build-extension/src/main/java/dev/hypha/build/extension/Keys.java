@@ -41,14 +41,18 @@ final class Keys {
     /// @param execution the id of Surefire's execution
     String ofTests(SourceModule module, String execution) {
         Hash hash = begin("tests " + execution, module);
-        module.below().forEach(below -> hash.add(mainFiles(below)));
+        for (String below : module.below()) {
+            hash.add(module.onDemand().contains(below) ? tree.hashOf(below + "/pom.xml") : mainFiles(below));
+        }
         module.testsBelow().forEach(below -> hash.add(testFiles(below)));
         return hash.hex();
     }
 
     /// That of all from which the classes of a module are compiled, with those of its tests.
     String ofClasses(SourceModule module) {
-        return ofTests(module, "");
+        Hash hash = new Hash().add(ofTests(module, ""));
+        module.onDemand().forEach(below -> hash.add(mainFiles(below)));
+        return hash.hex();
     }
 
     /// That of the lint of a module.

@@ -17,8 +17,15 @@ import org.apache.maven.project.MavenProject;
 /// @param below the modules that it needs, directly or not, with those whose processor compiles it
 /// @param testsBelow those of them whose test jars it may have on its class path
 /// @param covered other modules that its tests are written for, by the property `test.covers` of its POM
+/// @param onDemand those below it that count only for the test classes that ask for their `target`, by the property
+///     `test.on-demand`
 record SourceModule(
-        String folder, List<String> resources, Set<String> below, Set<String> testsBelow, Set<String> covered) {
+        String folder,
+        List<String> resources,
+        Set<String> below,
+        Set<String> testsBelow,
+        Set<String> covered,
+        Set<String> onDemand) {
     static SourceModule of(MavenProject module, MavenSession session) {
         List<MavenProject> upstream = session.getProjectDependencyGraph().getUpstreamProjects(module, true);
         String plugins = module.getBuildPlugins().stream()
@@ -37,7 +44,6 @@ record SourceModule(
                         dependency.getType().equals("test-jar") || "tests".equals(dependency.getClassifier()))
                 .map(dependency -> dependency.getArtifactId())
                 .collect(Collectors.toSet());
-        String covered = module.getProperties().getProperty("test.covers", "");
         return new SourceModule(
                 pathOf(module.getBasedir().toPath(), session),
                 module.getResources().stream()
@@ -45,9 +51,14 @@ record SourceModule(
                         .toList(),
                 folders(Stream.concat(upstream.stream(), processors), session),
                 folders(upstream.stream().filter(other -> testJars.contains(other.getArtifactId())), session),
-                Stream.of(covered.split("\\s+"))
-                        .filter(folder -> !folder.isEmpty())
-                        .collect(Collectors.toCollection(TreeSet::new)));
+                foldersIn(module, "test.covers"),
+                foldersIn(module, "test.on-demand"));
+    }
+
+    private static Set<String> foldersIn(MavenProject module, String property) {
+        return Stream.of(module.getProperties().getProperty(property, "").split("\\s+"))
+                .filter(folder -> !folder.isEmpty())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Stream<Object> configurations(Plugin plugin) {

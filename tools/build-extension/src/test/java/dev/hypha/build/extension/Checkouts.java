@@ -9,15 +9,15 @@ import java.util.Set;
 
 /// A small checkout: `shop` stands on `core` and `processor`, uses the test jar of `core`, and has a module within it.
 final class Checkouts {
-    static final SourceModule CORE = new SourceModule("core", List.of(), Set.of(), Set.of(), Set.of());
-    static final SourceModule SHOP =
-            new SourceModule("shop", List.of("pictures"), Set.of("core", "processor"), Set.of("core"), Set.of("core"));
+    static final SourceModule CORE = new SourceModule("core", List.of(), Set.of(), Set.of(), Set.of(), Set.of());
+    static final SourceModule SHOP = new SourceModule(
+            "shop", List.of("pictures"), Set.of("core", "processor"), Set.of("core"), Set.of("core"), Set.of());
 
     private static final List<SourceModule> MODULES = List.of(
             CORE,
             SHOP,
-            new SourceModule("processor", List.of(), Set.of(), Set.of(), Set.of()),
-            new SourceModule("shop/tool", List.of(), Set.of(), Set.of(), Set.of()));
+            new SourceModule("processor", List.of(), Set.of(), Set.of(), Set.of(), Set.of()),
+            new SourceModule("shop/tool", List.of(), Set.of(), Set.of(), Set.of(), Set.of()));
 
     private Checkouts() {}
 

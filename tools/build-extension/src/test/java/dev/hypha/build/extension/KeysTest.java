@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +49,21 @@ class KeysTest {
                 .filter(key -> !key.getValue().equals(old.get(key.getKey())))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.joining(" "));
+    }
+
+    @Test
+    void aModuleOnDemandCountsOnlyForCompilingAndForTheClassesThatAskForIt() throws IOException {
+        SourceModule shop = new SourceModule("shop", List.of(), Set.of("core"), Set.of(), Set.of(), Set.of("core"));
+        Checkouts.edit(root, "core/src/main/java/Core.java");
+        Keys edited = Checkouts.keys(root);
+
+        assertEquals(before.ofTests(shop, "default-test"), edited.ofTests(shop, "default-test"));
+        assertNotEquals(before.ofClasses(shop), edited.ofClasses(shop));
+        assertNotEquals(before.ofPaths(List.of("core/target")), edited.ofPaths(List.of("core/target")));
+
+        Checkouts.edit(root, "core/pom.xml");
+        assertNotEquals(
+                before.ofTests(shop, "default-test"), Checkouts.keys(root).ofTests(shop, "default-test"));
     }
 
     @ParameterizedTest
