@@ -18,6 +18,8 @@
   <properties>
     <!-- These tests end the build, and wait for JVMs to start. -->
     <forkCount>2</forkCount>
+    <!-- Most of them run no command. ClassPath tells the gate which do. -->
+    <test.on-demand>cli</test.on-demand>
   </properties>
 
   <!-- All artifacts that were ever released: what is missing here is missing for users. -->

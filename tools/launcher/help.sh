@@ -178,7 +178,7 @@ A folder such as cli/ or libraries/stream runs all of that module. A scenario is
   kafkaKilledPublisher, kafkaAbandonedJob, kafkaBrokerAway, kafkaSilentPartitions, postgresDroppedCommit
                   streams with Kafka and PostgreSQL
   upgrade         Raft and a stream on nodes of each release, which are drained or killed and replaced by today's
-  releasesAgree   500 seeds each of tables, queries, streams and workflows, on the last two releases and today's code
+  releasesAgree   500 seeds of each kind of input, from tables to policies, on the last two releases and today's code
   spring          a Spring Boot project outside the checkout: SIGTERM, tests, and the order of processors
 END
 }

@@ -1,5 +1,11 @@
 package seeds;
 
+import dev.hypha.compatibility.StoreInput;
+import dev.hypha.compatibility.PolicyInput;
+import dev.hypha.compatibility.QueueInput;
+import dev.hypha.compatibility.RunInput;
+import dev.hypha.compatibility.BatchInput;
+import dev.hypha.compatibility.ContinuationInput;
 import dev.hypha.compatibility.CorpusRunner;
 import dev.hypha.compatibility.SeedKind;
 import dev.hypha.compatibility.StreamInput;
@@ -15,6 +21,7 @@ import java.nio.file.StandardCopyOption;
 final class Main {
     static void main(String[] arguments) throws Exception {
         ChildJvm.endWithParent();
+        Folders.setUsualUmask();
         Path work = Path.of(arguments[0]);
         for (String line; (line = IO.readln()) != null; ) {
             System.out.println("running " + line);
@@ -25,6 +32,12 @@ final class Main {
                     case TableInput table -> Tables.run(table, words[2], words[3]);
                     case StreamInput stream -> Streams.run(stream, words[2], work);
                     case WorkflowInput workflow -> Workflows.run(workflow, words[3], work);
+                    case ContinuationInput continuation -> Continuations.run(continuation, words[3], work);
+                    case BatchInput batch -> Batches.run(batch, words[3], Folders.of(Path.of(words[2]), words[3], work));
+                    case RunInput run -> Runs.run(run, work);
+                    case QueueInput queue -> Queues.run(queue);
+                    case PolicyInput policy -> Policies.run(policy, work);
+                    case StoreInput store -> Stores.run(store, words[3], Folders.of(Path.of(words[2]), words[3], work));
                 };
             } catch (RuntimeException e) {
                 System.out.println(e);

@@ -29,7 +29,7 @@ class ChangedProgramTest {
     @MethodSource("states")
     void nodesOfBothStatesReadBothVersionsOfARecord(ReleasedState state) throws Exception {
         Program released = Program.build("released", "then", state.classPath());
-        Program today = Program.build("today-now", "now", ClassPath.all());
+        Program today = Program.build("today-now", "now", ClassPath.forPrograms());
         try (ChildJvm first = released.node(1);
                 ChildJvm second = today.nodeBeside(first, 1);
                 Client former = released.client("shop.Main", first, "count", "2");
@@ -43,7 +43,7 @@ class ChangedProgramTest {
     @MethodSource("states")
     void aRunningTaskIsHandedOverToTheOtherState(ReleasedState state) throws Exception {
         Program released = Program.build("released", "then", state.classPath());
-        Program today = Program.build("today-now", "now", ClassPath.all());
+        Program today = Program.build("today-now", "now", ClassPath.forPrograms());
         assertEquals(
                 "walked Steps[nodes=[released-1, today-now-1], sum=5050, next=101]", walk(released, today, released));
         assertEquals("walked Steps[nodes=[today-now-1, released-1], sum=5050, next=101]", walk(today, released, today));

@@ -1,5 +1,6 @@
 package dev.hypha.compatibility;
 
+import dev.hypha.testkit.internal.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -22,6 +23,10 @@ import java.util.zip.Deflater;
 /// The class path of these tests: the current code of Hypha, and the libraries.
 final class ClassPath {
     private static final String OWN = "dev/hypha/";
+
+    /// Logback finds it by itself, in every JVM.
+    private static final String LOG_SETUP = "cli/src/main/java/dev/hypha/cli/LogSetup.java";
+
     private static final Path TESTS = Path.of("target", "test-classes").toAbsolutePath();
 
     private static final List<Path> TODAY =
@@ -41,6 +46,7 @@ final class ClassPath {
 
     /// The current artifacts of Hypha.
     static List<Path> today() {
+        useCommands();
         return TODAY;
     }
 
@@ -49,9 +55,20 @@ final class ClassPath {
         return Stream.concat(today().stream(), libraries().stream()).toList();
     }
 
+    /// The same as [#all], for a [Program]. Its test runs again after a change of `cli` only if it starts a command.
+    static List<Path> forPrograms() {
+        var _ = Checkout.file(LOG_SETUP);
+        return Stream.concat(TODAY.stream(), libraries().stream()).toList();
+    }
+
+    /// Tells the gate that the running test depends on `cli`.
+    static void useCommands() {
+        var _ = Checkout.file("cli/target");
+    }
+
     /// Some entries, and then these tests with what serves them.
     static List<Path> withTests(List<Path> first) {
-        Stream<Path> support = today().stream().filter(each -> each.toString().contains("testkit-support"));
+        Stream<Path> support = TODAY.stream().filter(each -> each.toString().contains("testkit-support"));
         return Stream.of(first.stream(), support, Stream.of(TESTS))
                 .flatMap(each -> each)
                 .distinct()

@@ -22,6 +22,7 @@ final class Commands {
 
     /// Only the commands that some words can mean, which are built sooner. The first release builds all.
     static CommandLine of(ClassLoader loader, List<String> words) throws ReflectiveOperationException {
+        ClassPath.useCommands();
         Method commandLine = Stream.of(loader.loadClass("dev.hypha.cli.Main").getDeclaredMethods())
                 .filter(method -> method.getName().equals("commandLine"))
                 .max(Comparator.comparingInt(Method::getParameterCount))

@@ -31,7 +31,7 @@ class MixedBatchTest {
     @BeforeAll
     @Timeout(300)
     static void start() throws IOException {
-        today = Program.build("today", "then", ClassPath.all());
+        today = Program.build("today", "then", ClassPath.forPrograms());
         first = today.withOneProcessor().node(1);
         second = today.withOneProcessor().nodeBeside(first, 2);
     }

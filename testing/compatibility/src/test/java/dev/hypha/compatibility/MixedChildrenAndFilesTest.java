@@ -23,7 +23,7 @@ class MixedChildrenAndFilesTest {
     @MethodSource("dev.hypha.compatibility.ReleasedState#lastTwo")
     void bothClientsGetTheirResults(ReleasedState state, @TempDir Path folder) throws Exception {
         Program released = Program.of("released", List.of(Program.CLIENT, CHILDREN), state.classPath());
-        Program today = Program.of("today", List.of(Program.CLIENT, CHILDREN, FILES), ClassPath.all());
+        Program today = Program.of("today", List.of(Program.CLIENT, CHILDREN, FILES), ClassPath.forPrograms());
         try (ChildJvm first = released.node(1);
                 ChildJvm _ = today.nodeBeside(first, 1)) {
             for (Program each : List.of(released, today)) {

@@ -59,8 +59,8 @@ class MixedClusterTest {
     MixedClusterTest(ReleasedState state) throws IOException {
         this.state = state;
         released = Program.build("released", "then", state.classPath());
-        today = Program.build("today", "then", ClassPath.all());
-        changed = Program.build("today", "now", ClassPath.all());
+        today = Program.build("today", "then", ClassPath.forPrograms());
+        changed = Program.build("today", "now", ClassPath.forPrograms());
     }
 
     static List<ReleasedState> states() throws IOException {

@@ -164,6 +164,9 @@ record Program(String name, List<Path> classPath, List<String> options) {
 
     /// Starts any class with a `main` method, with additional environment variables.
     ChildJvm run(Map<String, String> variables, String main, List<String> arguments) throws IOException {
+        if (main.startsWith("dev.hypha.cli.")) {
+            ClassPath.useCommands();
+        }
         return JvmCommand.of(main, arguments)
                 .classPath(classPath)
                 .archiving(release().isPresent() ? ClassPath.librariesOfAllVersions() : classPath)

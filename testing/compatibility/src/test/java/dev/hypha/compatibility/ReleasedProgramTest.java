@@ -28,7 +28,7 @@ class ReleasedProgramTest {
     @ParameterizedTest
     @MethodSource("states")
     void theSameClassFilesRunWithTheCurrentJars(ReleasedState state) throws Exception {
-        Program program = Program.build("program", "then", state.classPath()).on(ClassPath.all());
+        Program program = Program.build("program", "then", state.classPath()).on(ClassPath.forPrograms());
         Files.createFile(folder.resolve("go-on"));
         try (ChildJvm first = program.node(1);
                 ChildJvm second = program.nodeBeside(first, 2);

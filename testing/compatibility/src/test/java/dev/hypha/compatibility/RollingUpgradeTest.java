@@ -46,7 +46,7 @@ class RollingUpgradeTest {
     @Tag("long")
     void noCallIsLostOrWrongWhileNodesAreReplaced(ReleasedState state) throws Exception {
         Program released = Program.build("released", "then", state.classPath());
-        Program today = Program.build("today", "then", ClassPath.all());
+        Program today = Program.build("today", "then", ClassPath.forPrograms());
         Deque<ChildJvm> nodes = new ArrayDeque<>();
         try {
             nodes.add(released.node(1));

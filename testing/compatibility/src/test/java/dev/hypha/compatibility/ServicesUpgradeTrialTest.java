@@ -33,7 +33,7 @@ class ServicesUpgradeTrialTest {
     @ParameterizedTest
     @MethodSource("states")
     void upgradeLosesAndDoublesNothing(ReleasedState state) throws Exception {
-        Program today = Program.withStream("today", ClassPath.all());
+        Program today = Program.withStream("today", ClassPath.forPrograms());
         try (BusyCluster cluster = new BusyCluster(folder)) {
             cluster.found(state);
             for (String node : BusyCluster.NODES) {
@@ -49,7 +49,7 @@ class ServicesUpgradeTrialTest {
     @ParameterizedTest
     @MethodSource("states")
     void upgradeSurvivesKilledNodesOfBothVersions(ReleasedState state) throws Exception {
-        Program today = Program.withStream("today", ClassPath.all());
+        Program today = Program.withStream("today", ClassPath.forPrograms());
         try (BusyCluster cluster = new BusyCluster(folder)) {
             cluster.found(state);
             for (String node : List.of("a", "a", "b", "a", "c")) {

@@ -103,6 +103,7 @@ class SqlTest {
     }
 
     private static ChildJvm hypha(ReleasedState state, String... arguments) throws IOException {
+        ClassPath.useCommands();
         return JvmCommand.of("dev.hypha.cli.Main", List.of(arguments))
                 .classPath(state.classPath())
                 .variables(Map.of("HYPHA_METRICS_LISTEN", "off"))

@@ -23,7 +23,8 @@ class UnitsTest {
     void releasedNodesGetNoCallsOfUnitsThatTheyLack(ReleasedState state) throws Exception {
         try (ChildJvm node =
                         Program.build("released", "then", state.classPath()).node(1);
-                Client client = Program.build("today", "now", ClassPath.all()).client("shop.InUnit", node)) {
+                Client client =
+                        Program.build("today", "now", ClassPath.forPrograms()).client("shop.InUnit", node)) {
             String reason = state.has("units") ? "has no unit shop" : "runs a release of Hypha without units";
             for (String line : List.of(client.await("failed: HYP-UNIT-001"), client.await("explained:"))) {
                 assertTrue(line.contains(reason), line);
