@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whether a later scope of a runtime gets the results of an earlier one's equal calls.
 @Isolated("sets a property")
@@ -85,6 +87,34 @@ class RememberedRoundsTest {
         assertEquals(ALL, round(RememberedRoundsTestCalls::timed, ALL, 2));
         assertEquals(List.of(2), round(RememberedRoundsTestCalls::timed, List.of(2)));
         assertEquals(ALL, round(RememberedRoundsTestCalls::timed, ALL));
+    }
+
+    /// A round has a scope for each tenant, and is repeated until nothing fails.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aRetryOfSeveralScopesRunsOnlyWhatHasFailed(int unlucky) {
+        List<List<Integer>> tenants = List.of(List.of(0, 1), List.of(10, 11), List.of(20, 21));
+        int refused = unlucky * 10;
+        for (int sample = 0; sample < 2; sample++) {
+            for (int attempt = 0; attempt < 3; attempt++) {
+                for (List<Integer> inputs : tenants) {
+                    assertEquals(
+                            attempt == 0 ? inputs : inputs.contains(refused) ? List.of(refused) : List.of(),
+                            round(RememberedRoundsTestCalls::timed, inputs, attempt < 2 ? refused : -1));
+                    REFUSED.clear();
+                }
+            }
+        }
+    }
+
+    @Test
+    void aScopeThatIsRetriedAtOnceLeavesTheOthersTheirNewResults() {
+        List<Integer> others = List.of(4, 5);
+        for (int sample = 0; sample < 3; sample++) {
+            assertEquals(ALL, round(RememberedRoundsTestCalls::timed, ALL, 2));
+            assertEquals(List.of(2), round(RememberedRoundsTestCalls::timed, ALL));
+            assertEquals(others, round(RememberedRoundsTestCalls::timed, others));
+        }
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.hypha.core.internal.remember;
 import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class FolderUse {
     private final Path path;
     private final Map<CallKey, Integer> occurrences = new ConcurrentHashMap<>();
-    private final Map<CallKey, Integer> failedRound = new ConcurrentHashMap<>();
+    private final RetryRounds retryRounds = new RetryRounds();
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
     /// Soft, because the program may need the memory after its last scope.
@@ -42,17 +41,8 @@ final class FolderUse {
         return occurrences.merge(call, 1, Integer::sum) - 1;
     }
 
-    /// Leaves the numbers of some calls to the scope that retries them.
-    void addToFailedRound(Map<CallKey, Integer> numbers) {
-        failedRound.putAll(numbers);
-    }
-
-    Optional<Integer> takeFromFailedRound(CallKey call) {
-        return Optional.ofNullable(failedRound.remove(call));
-    }
-
-    void endFailedRound() {
-        failedRound.clear();
+    RetryRounds retryRounds() {
+        return retryRounds;
     }
 
     boolean isFirstWarning(String subject) {

@@ -2,7 +2,6 @@ package dev.hypha.core.internal.remember;
 
 import dev.hypha.core.internal.reach.Variation;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Numbers the equal calls of one scope. Calls with the same number share a result. Thread safe.
@@ -10,17 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /// | the code's [Variation] | a later scope of the runtime |
 /// |---|---|
 /// | `NONE` | has the same numbers, and so goes over the results that it has |
-/// | `POSSIBLE` | has new numbers, unless it repeats a scope in which a call has failed |
+/// | `POSSIBLE` | has new numbers, unless [RetryRounds] takes it for a retry |
 /// | `LIKELY` | has new numbers, and so draws new samples |
 final class ScopeRound {
     private final FolderUse use;
     private final RememberOptions.Rounds rule;
     private final Map<CallKey, Integer> occurrences = new ConcurrentHashMap<>();
-
-    /// The numbers that a retry of this scope gets again, by the key that each call has within the scope.
-    private final Map<CallKey, Integer> forRetry = new ConcurrentHashMap<>();
-
-    private volatile boolean isRetry;
+    private final RetryRounds.Visit visit;
     private volatile boolean hasFailure;
 
     /// The number of a call.
@@ -37,6 +32,7 @@ final class ScopeRound {
     ScopeRound(FolderUse use, RememberOptions.Rounds rule) {
         this.use = use;
         this.rule = rule;
+        visit = use.retryRounds().begin();
     }
 
     /// Counts a call.
@@ -56,13 +52,8 @@ final class ScopeRound {
 
     /// A retry is not counted. Else the next run of the program, which needs none, would look for other numbers.
     private Turn retriedOrNew(CallKey call, int inScope) {
-        Optional<Integer> retried = use.takeFromFailedRound(call.repeated(inScope));
-        if (retried.isPresent()) {
-            isRetry = true;
-        }
-        int number = retried.orElseGet(() -> use.countEarlier(call));
-        forRetry.put(call.repeated(inScope), number);
-        return new Turn(inScope, number - inScope, retried.isPresent());
+        RetryRounds.Given given = visit.numberOf(call.repeated(inScope), () -> use.countEarlier(call));
+        return new Turn(inScope, given.number() - inScope, given.isRetried());
     }
 
     /// Whether the user has left the rule to Hypha.
@@ -76,9 +67,7 @@ final class ScopeRound {
 
     void close() {
         if (hasFailure) {
-            use.addToFailedRound(forRetry);
-        } else if (isRetry) {
-            use.endFailedRound(); // it may have had only the inputs that failed
+            visit.endWithFailure();
         }
     }
 }
