@@ -6,6 +6,7 @@ import dev.hypha.checkpoint.spi.SealedStore;
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.StoreFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +45,7 @@ public final class FileCheckpointStore extends SealedStore {
     private static final String NUMBER = "@";
     private static final String PART = ".";
     private static final String PREFIX = "file:";
+    private static final int SEARCH_MAX = 1_000;
 
     private final Path directory;
     private final FileOperations files;
@@ -237,6 +240,15 @@ public final class FileCheckpointStore extends SealedStore {
             throw foreign(folder, e);
         }
         return found;
+    }
+
+    /// Tells a folder of scopes from one of the user, which may be large.
+    static boolean hasPieces(Path folder) {
+        try (Stream<Path> entries = Files.walk(folder)) {
+            return entries.limit(SEARCH_MAX).anyMatch(FileCheckpointStore::isPiece);
+        } catch (IOException | UncheckedIOException e) {
+            return false;
+        }
     }
 
     /// Whether a name begins like the names of pieces. Some storage systems create folders such as `@eaDir`

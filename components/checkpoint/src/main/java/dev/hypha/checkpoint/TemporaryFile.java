@@ -52,7 +52,7 @@ record TemporaryFile(Path temporary, Path file, FileChannel channel) {
 
     private static TemporaryFile writeBeside(DiskWriter disk, Path file, SealedPiece piece) throws IOException {
         Path folder = parent(file);
-        StoreFiles.createFolderWithin(folder);
+        StoreFiles.createFolderWithin(folder, FileCheckpointStore::hasPieces);
         Path temporary = folder.resolve(PREFIX + UUID.randomUUID());
         return new TemporaryFile(temporary, file, disk.write(temporary, piece));
     }

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,18 +35,25 @@ public final class StoreFiles {
     /// Creates a folder within a store unless it exists. It is open to others if its parent and a folder in that are.
     /// The parent alone shows nothing: `mkdir` and mounted volumes leave it open.
     public static Path createFolderWithin(Path folder) throws IOException {
+        return createFolderWithin(folder, _ -> true);
+    }
+
+    /// The same for a store whose parent may also have folders of the user.
+    ///
+    /// @param isOfStore tells the store's own folders
+    public static Path createFolderWithin(Path folder, Predicate<Path> isOfStore) throws IOException {
         if (Files.isDirectory(folder)) {
             return folder;
         }
         @Nullable Path parent = folder.toAbsolutePath().getParent();
-        return parent != null && isOpen(parent) && hasOpenFolder(parent)
+        return parent != null && isOpen(parent) && hasOpenFolder(parent, isOfStore)
                 ? AtomicFiles.createFolders(folder)
                 : createFolder(folder);
     }
 
-    private static boolean hasOpenFolder(Path folder) {
+    private static boolean hasOpenFolder(Path folder, Predicate<Path> isOfStore) {
         try (Stream<Path> entries = Files.list(folder)) {
-            return entries.filter(Files::isDirectory).anyMatch(StoreFiles::isOpen);
+            return entries.filter(Files::isDirectory).filter(StoreFiles::isOpen).anyMatch(isOfStore);
         } catch (IOException | UncheckedIOException e) {
             return false;
         }

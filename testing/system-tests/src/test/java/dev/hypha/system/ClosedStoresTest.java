@@ -55,6 +55,8 @@ class ClosedStoresTest {
             String umask, String folders, String files, String database, String parents) throws Exception {
         Path existing = Files.createDirectory(folder.resolve("existing"));
         Files.setPosixFilePermissions(existing, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path ofUser = Files.createDirectory(existing.resolve("pictures"));
+        Files.setPosixFilePermissions(ofUser, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(folder.resolve("node.yaml"), """
                 node: a
                 listen: tcp://127.0.0.1:0
