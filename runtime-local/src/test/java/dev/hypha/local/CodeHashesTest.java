@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What counts as a change of a function for a library that stores its runs.
 class CodeHashesTest {
@@ -27,10 +29,12 @@ class CodeHashesTest {
     @TempDir
     Path folder;
 
+    private String rules = "package com.acme; class Rules {}";
+
     private CodeHashes hashes(String source, String limit) throws Exception {
         ClassLoader former = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader =
-                CompiledProgram.load(CompiledProgram.compile(folder, Map.of("Job.java", source)))) {
+        try (URLClassLoader loader = CompiledProgram.load(
+                CompiledProgram.compile(folder, Map.of("Job.java", source, "Rules.java", rules)))) {
             Thread.currentThread().setContextClassLoader(loader);
             @SuppressWarnings("unchecked") // see JOB
             var job = (Function<String, Call<String>>)
@@ -59,8 +63,28 @@ class CodeHashesTest {
     }
 
     @Test
-    void whatItReadsDoesNotCountIfItAlsoReadsTheClock() throws Exception {
-        String timed = JOB.replace("50", "(int) System.currentTimeMillis()");
+    void aStepDoesNotCountAlsoIfALibraryCouldCallItsObject() throws Exception {
+        String job = JOB.replace("@F static String step", "@F String step")
+                .replace("turns() + limit", "turns() + limit + new Job()");
+
+        assertEquals(hashes(job, "100"), hashes(job.replace("charge", "pay"), "100"));
+    }
+
+    @Test
+    void aClassOfAnotherDomainCountsIfItIsInTheSameArchive() throws Exception {
+        String job = JOB.replace("50", "com.acme.Rules.turns()");
+        rules = "package com.acme; public class Rules { public static int turns() { return 50; } }";
+        CodeHashes first = hashes(job, "100");
+
+        rules = rules.replace("50", "20");
+
+        assertNotEquals(first.code(), hashes(job, "100").code());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"System.currentTimeMillis()", "new java.io.File(limit).length()"})
+    void whatItReadsDoesNotCountIfItAlsoReadsTheClockOrData(String reading) throws Exception {
+        String timed = JOB.replace("50", "(int) " + reading);
 
         assertEquals(hashes(timed, "100"), hashes(timed, "500"));
     }

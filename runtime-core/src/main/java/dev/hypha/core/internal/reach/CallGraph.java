@@ -3,6 +3,7 @@ package dev.hypha.core.internal.reach;
 import static dev.hypha.core.internal.reach.ProgramClasses.ownerOf;
 import static dev.hypha.core.internal.reach.ProgramClasses.selectorOf;
 
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.FieldModel;
@@ -24,6 +25,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
@@ -43,7 +45,7 @@ final class CallGraph {
 
     private final ProgramClasses classes;
     private final Function<String, List<String>> companions;
-    private final Predicate<String> entersFunction;
+    private final Optional<String> onlyFunction;
     private final Set<MethodModel> methods = new LinkedHashSet<>();
     private final Queue<MethodModel> unread = new ArrayDeque<>();
     private final Set<String> mentioned = new LinkedHashSet<>();
@@ -61,14 +63,14 @@ final class CallGraph {
     ///
     /// @param companions gives the subtypes and codecs that can come with a value of a type
     CallGraph(ProgramClasses classes, Function<String, List<String>> companions) {
-        this(classes, companions, _ -> true);
+        this(classes, companions, Optional.empty());
     }
 
-    /// @param entersFunction is given the class of a descriptor; of other functions only the types count
-    CallGraph(ProgramClasses classes, Function<String, List<String>> companions, Predicate<String> entersFunction) {
+    /// @param onlyFunction the class of a descriptor; of other functions only the types count
+    CallGraph(ProgramClasses classes, Function<String, List<String>> companions, Optional<String> onlyFunction) {
         this.classes = classes;
         this.companions = companions;
-        this.entersFunction = entersFunction;
+        this.onlyFunction = onlyFunction;
     }
 
     Set<MethodModel> methods() {
@@ -199,9 +201,10 @@ final class CallGraph {
         if (classes.own(name).isEmpty() || !instantiated.add(name)) {
             return;
         }
-        boolean isCalledBack = (!classes.isFunction(name) || entersFunction.test(name))
-                && classes.withSupertypes(name).stream()
-                        .anyMatch(each -> classes.own(each).isEmpty() && !PLAIN_PARENTS.contains(each));
+        boolean isCalledBack =
+                (!classes.isFunction(name) || onlyFunction.map(name::equals).orElse(true))
+                        && classes.withSupertypes(name).stream()
+                                .anyMatch(each -> classes.own(each).isEmpty() && !PLAIN_PARENTS.contains(each));
         for (ClassModel type : classes.ownWithSupertypes(name)) {
             if (classes.isFunction(name)) {
                 addValues(CodeText.signatureOf(type, "")); // its arguments and its result
@@ -212,13 +215,22 @@ final class CallGraph {
                     .forEach(field -> typesIn(CodeText.annotationsOf(field)).forEach(this::addObject));
             addMethods(
                     type,
-                    method -> isCalledByReflection(method, type)
-                            || (isVirtual(method) && (isCalledBack || called.contains(selectorOf(method)))));
+                    method -> (isVirtual(method) && called.contains(selectorOf(method)))
+                            || (!isOtherFunction(method)
+                                    && (isCalledByReflection(method, type) || (isVirtual(method) && isCalledBack))));
             type.methods().stream()
                     .filter(CallGraph::isVirtual)
                     .forEach(method -> uncalled.computeIfAbsent(selectorOf(method), _ -> new ArrayList<>())
                             .add(method));
         }
+    }
+
+    /// The descriptor of the one function calls its own method, and so adds it.
+    private boolean isOtherFunction(MethodModel method) {
+        return onlyFunction.isPresent()
+                && method.findAttribute(Attributes.runtimeInvisibleAnnotations()).stream()
+                        .flatMap(found -> found.annotations().stream())
+                        .anyMatch(each -> each.className().equalsString("Ldev/hypha/annotations/DistributedFunction;"));
     }
 
     private static boolean isVirtual(MethodModel method) {

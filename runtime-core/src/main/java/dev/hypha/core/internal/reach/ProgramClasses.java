@@ -67,6 +67,11 @@ final class ProgramClasses {
         return placeOf(name).filter(place -> isOfHypha(name, place)).isPresent();
     }
 
+    /// Whether a class is in the archive of the function.
+    boolean isAtHome(String name) {
+        return placeOf(name).filter(home::equals).isPresent();
+    }
+
     private boolean isOwn(String name, Archive place) {
         return !isOfHypha(name, place)
                 && (groupOf(name).equals(groupOf(function))

@@ -15,13 +15,15 @@ import java.util.function.Function;
 /// @param properties the names of system properties
 /// @param variables the names of environment variables
 /// @param fields the static fields that other code sets, each with whether the reached code changes it too
+/// @param readsData whether the program's own code reads files, a database or the web
 public record Reach(
         Map<String, Long> parts,
         Set<String> ownTypes,
         Set<String> properties,
         Set<String> variables,
         Map<String, Boolean> fields,
-        Variation variation) {
+        Variation variation,
+        boolean readsData) {
     /// Marks a jar whose resources are whatever lay beside its sources.
     public static final String BESIDE_SOURCES = "META-INF/hypha-beside-sources";
 

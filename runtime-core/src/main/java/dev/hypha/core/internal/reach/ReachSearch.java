@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,6 +31,9 @@ final class ReachSearch {
 
     private static final Pattern CONFIGURATION = Pattern.compile("META-INF/.*|[^/]*\\.(properties|conf|ya?ml)");
 
+    private static final Pattern DATA_READER = Pattern.compile(
+            "java/(nio/file/Files|io/(File|FileInputStream|FileReader|RandomAccessFile)|sql/ResultSet|net/(URL|http/HttpClient))");
+
     private final Archives archives;
     private final boolean takesAll;
     private final ProgramClasses classes;
@@ -43,7 +47,7 @@ final class ReachSearch {
         this.archives = archives;
         takesAll = extent == Reach.Extent.ALL;
         classes = new ProgramClasses(archives, function);
-        graph = new CallGraph(classes, companions, name -> takesAll || name.equals(function));
+        graph = new CallGraph(classes, companions, takesAll ? Optional.empty() : Optional.of(function));
         libraries = new UsedLibraries(archives, classes);
         graph.addObject(function);
     }
@@ -73,6 +77,9 @@ final class ReachSearch {
         hashOwnCode(new CodeText());
         hashResources();
         libraries.addHashes(parts);
+        if (!takesAll) {
+            hashNeighbours();
+        }
         Set<String> ownTypes = graph.mentioned().stream()
                 .filter(name -> classes.own(name).isPresent())
                 .collect(Collectors.toSet());
@@ -82,7 +89,8 @@ final class ReachSearch {
                 namesOf(Kind.PROPERTY),
                 namesOf(Kind.VARIABLE),
                 fields,
-                lookups.variation().orStronger(libraries.drawsRandomNumbers() ? Variation.POSSIBLE : Variation.NONE));
+                lookups.variation().orStronger(libraries.drawsRandomNumbers() ? Variation.POSSIBLE : Variation.NONE),
+                graph.mentioned().stream().anyMatch(DATA_READER.asMatchPredicate()));
     }
 
     private boolean isWrittenByUser(MethodModel method) {
@@ -205,6 +213,15 @@ final class ReachSearch {
                 .replaceFirst("(.*)\\.<clinit>", "static initialiser of $1")
                 .replaceFirst("(.*)\\.<init>", "constructor of $1");
         parts.merge(shown, Hashes.of(name + "\n" + content), Long::sum);
+    }
+
+    /// A class of another domain in the function's own archive may be the program's, or a library's in a fat jar.
+    private void hashNeighbours() {
+        for (String name : graph.mentioned()) {
+            if (classes.own(name).isEmpty() && classes.isAtHome(name)) {
+                hashResource(name + ProgramClasses.SUFFIX);
+            }
+        }
     }
 
     private void hashResources() {

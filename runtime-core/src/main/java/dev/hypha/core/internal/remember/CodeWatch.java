@@ -2,7 +2,6 @@ package dev.hypha.core.internal.remember;
 
 import dev.hypha.core.internal.bridge.CodeHashes;
 import dev.hypha.core.internal.reach.Reach;
-import dev.hypha.core.internal.reach.Variation;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.HashMap;
@@ -40,7 +39,7 @@ public final class CodeWatch {
             Fingerprint now = watch.fingerprint();
             if (now.hash() != lastFingerprint) {
                 long code = now.onlyCode().hash();
-                last = new CodeHashes(code, watch.variation() == Variation.NONE ? now.hash() : code);
+                last = new CodeHashes(code, watch.mayDiffer() ? code : now.hash());
                 lastFingerprint = now.hash();
             }
         }

@@ -42,6 +42,7 @@ final class FunctionWatch {
     private List<@Nullable Object> lastState = List.of();
     private Fingerprint last = Fingerprint.of(Map.of());
     private Variation variation = Variation.POSSIBLE;
+    private boolean readsData;
 
     /// What the fingerprint is for.
     ///
@@ -82,6 +83,11 @@ final class FunctionWatch {
         return variation;
     }
 
+    /// Whether the code itself shows how two runs could differ. Known after [#fingerprint].
+    synchronized boolean mayDiffer() {
+        return variation != Variation.NONE || readsData;
+    }
+
     /// What is cheap enough to compare for each call.
     private List<@Nullable Object> state() {
         List<@Nullable Object> state = new ArrayList<>(
@@ -104,6 +110,7 @@ final class FunctionWatch {
                 addConditions(reach, parts);
                 properties = reach.properties();
                 variation = reach.variation();
+                readsData = reach.readsData();
                 return parts;
             }
         }
