@@ -56,8 +56,9 @@ class ContinuedTest extends WithWorkers {
         assertEquals("true!", join("sale"));
     }
 
-    @Test
-    void aForcedCancelOfARunThatCannotBeginUndoesAllInOrder() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aForcedCancelOfARunThatCannotBeginUndoesAllInOrder(boolean forcesParent) throws Exception {
         start();
         scripts.define("rental", () -> {
             undo("machine");
@@ -73,10 +74,12 @@ class ContinuedTest extends WithWorkers {
         Await.until(() -> database.count("$waits WHERE kind = 'continued'") == 1);
 
         String rental = describe("id").steps().getFirst().status().id();
-        assertTrue(durable.cancel("id"));
-        awaitReason(rental, "it is cancelled, and runs once more");
+        if (!forcesParent) {
+            assertTrue(durable.cancel("id"));
+            awaitReason(rental, "it is cancelled, and runs once more");
+        }
 
-        assertTrue(durable.operator().forceCancel(rental));
+        assertTrue(durable.operator().forceCancel(forcesParent ? "id" : rental));
         assertEquals(List.of("undo disk", "undo machine", "undo account"), undone());
     }
 

@@ -306,8 +306,8 @@ final class Endings {
     /// A parked parent runs once more, so that it gets its interrupt as it would in memory. So does one that may still
     /// store its [CarriedCompensations] again.
     private void cancelOne(LiveRow row, int cancel, boolean force) throws SQLException {
-        boolean mayRun = !force && !row.isBlocked();
         boolean hasCarried = row.hasDependents() && CarriedCompensations.areValid(sql, row.seq());
+        boolean mayRun = !force && !row.isBlocked() && !(isForced && hasCarried);
         if (hasCarried && !mayRun) {
             CarriedCompensations.restore(sql, row.seq());
             if (row.isRunning() && row.cancel() != 0) { // its worker holds the earlier cancel back
