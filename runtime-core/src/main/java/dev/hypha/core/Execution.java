@@ -148,6 +148,8 @@ abstract class Execution
     /// The checkpoint of an earlier attempt, or null.
     abstract @Nullable Checkpoint kept();
 
+    void noteCheckpointRead() {}
+
     /// The timeout of the call, for messages.
     abstract Duration timeout();
 
@@ -546,6 +548,7 @@ abstract class Execution
     @Override
     public final <T> Optional<T> restored(Class<T> type) {
         Checkpoint.requireType(function(), type);
+        noteCheckpointRead();
         return Optional.ofNullable(kept()).map(checkpoint -> checkpoint.read(unit.values(), type));
     }
 

@@ -214,6 +214,13 @@ final class LocalExecution extends Execution {
     }
 
     @Override
+    void noteCheckpointRead() {
+        if (spawned instanceof HostedCall<?> hosted) {
+            hosted.run().checkpointWasRead();
+        }
+    }
+
+    @Override
     boolean hasCheckpoint() {
         return spawned.known().checkpoint() != null;
     }

@@ -226,7 +226,8 @@ public interface Durable extends Submitter {
         throw new UnsupportedOperationException("publish");
     }
 
-    /// Reads the store's clock, which the clock of a test moves too. Every run gets the same answer.
+    /// Reads the store's clock, which the clock of a test moves too. Every run gets the same answer. Once
+    /// the function has read or stored a checkpoint, that is the answer of this place after that checkpoint.
     ///
     /// ```java
     /// boolean wrong = Instant.now().isAfter(validUntil); // may differ in the next run
@@ -240,8 +241,8 @@ public interface Durable extends Submitter {
         throw new UnsupportedOperationException("now");
     }
 
-    /// Gives random numbers that are the same in every run. They are not for secrets, nor for unique ids: see
-    /// [#idempotencyKey].
+    /// Gives random numbers that are the same in every run, as the answer of [#now] is. They are not for secrets, nor
+    /// for unique ids: see [#idempotencyKey].
     ///
     /// @param name 1 to 256 characters, one for each place in the code. A loop may use it again, for other numbers
     /// @return a generator whose seed is stored; use it only on the workflow's thread

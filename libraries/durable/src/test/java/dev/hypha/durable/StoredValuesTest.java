@@ -3,9 +3,12 @@ package dev.hypha.durable;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.TaskContext;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,6 +57,32 @@ class StoredValuesTest extends WithWorkers {
                 result.lines().map(line -> line.substring(0, 10)).toList());
         assertEquals(
                 3, result.lines().map(line -> line.split(" ", -1)[1]).distinct().count());
+    }
+
+    @Test
+    void whatPrecedesTheReadingOfACheckpointStaysWhenARunResumesThere() throws Exception {
+        setClock(BEGIN);
+        start();
+        submitParent("id", () -> {
+            seen.add(durable.now("began") + " " + durable.random("coupon").nextLong());
+            TaskContext task = TaskContext.current();
+            if (task.restored(Scripts.Position.class).isEmpty()) {
+                var _ = durable.now("turn");
+                durable.sleep("night", ofDays(1));
+                task.checkpoint(new Scripts.Position(1));
+            }
+            return durable.now("turn") + signal("go");
+        });
+        awaitRest("id", "'night'");
+        advance(ofDays(1));
+        awaitRest("id", "'go'");
+        deploy();
+        advance(ofDays(1));
+        durable.signal("id", "go", "");
+
+        assertHas(join("id"), "2060-01-02");
+        assertTrue(seen.size() > 1);
+        assertEquals(Set.of(seen.getFirst()), Set.copyOf(seen));
     }
 
     /// The names of the rows, and the numbers that follow from a seed, are part of the format.

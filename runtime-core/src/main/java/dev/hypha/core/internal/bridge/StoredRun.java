@@ -31,6 +31,9 @@ public interface StoredRun {
     /// The checkpoint of an earlier run.
     Optional<ByteBuffer> checkpoint();
 
+    /// Learns that the function has asked for that checkpoint. Until then, it has done what a run from the top does.
+    void checkpointWasRead();
+
     /// Receives a checkpoint, on the function's thread. Must not block.
     void checkpointed(ByteBuffer checkpoint);
 

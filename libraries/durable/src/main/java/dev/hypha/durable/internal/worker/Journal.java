@@ -51,11 +51,13 @@ public final class Journal {
     }
 
     /// Names the next question about a subject.
-    public synchronized String question(String subject) {
+    public String question(String subject) {
+        return question(subject, run.checkpointHash());
+    }
+
+    private synchronized String question(String subject, Optional<Integer> checkpoint) {
         String name = Long.toHexString(StableHash.of(subject))
-                + run.checkpointHash()
-                        .map(hash -> "@" + Integer.toHexString(hash))
-                        .orElse("");
+                + checkpoint.map(hash -> "@" + Integer.toHexString(hash)).orElse("");
         return name + "#" + asked.merge(name, 1, Integer::sum);
     }
 
@@ -160,8 +162,23 @@ public final class Journal {
     ///
     /// @param subject says what is asked, in words
     /// @param joined the application's transaction
-    public synchronized <T> T ask(
+    public <T> T ask(
             String subject,
+            Class<T> type,
+            boolean changes,
+            Optional<Transaction> joined,
+            Function<Transaction, T> request) {
+        return ask(subject, run::checkpointHash, type, changes, joined, request);
+    }
+
+    /// Answers as in earlier runs. Until the function reads its checkpoint, that is as in the run from the top.
+    long draw(String subject, Function<Transaction, Long> first) {
+        return ask(subject, run::knownCheckpointHash, Long.class, false, Optional.empty(), first);
+    }
+
+    private synchronized <T> T ask(
+            String subject,
+            Supplier<Optional<Integer>> checkpoint,
             Class<T> type,
             boolean changes,
             Optional<Transaction> joined,
@@ -174,7 +191,7 @@ public final class Journal {
             if (changes) {
                 failedCalls.acted();
             }
-            String question = question(subject);
+            String question = question(subject, checkpoint.get());
             if (earlier == null && joined.isPresent()) {
                 earlier = joined.get().store().answers().of(run.runId().seq());
             }

@@ -43,6 +43,7 @@ public final class Run implements StoredRun {
     private volatile Optional<ProgressWatch> progress = Optional.empty();
     private volatile Stop stop = Stop.NONE;
     private volatile Optional<Integer> checkpointHash = Optional.empty();
+    private volatile boolean knowsCheckpoint;
 
     // Guarded by this.
     private boolean over;
@@ -136,6 +137,11 @@ public final class Run implements StoredRun {
 
     Optional<Integer> checkpointHash() {
         return checkpointHash;
+    }
+
+    /// Empty until the function has read or stored a checkpoint.
+    Optional<Integer> knownCheckpointHash() {
+        return checkpointHash.filter(_ -> knowsCheckpoint);
     }
 
     /// The checkpoint from which the run began, as the history names it.
@@ -358,6 +364,11 @@ public final class Run implements StoredRun {
     }
 
     @Override
+    public void checkpointWasRead() {
+        knowsCheckpoint = true;
+    }
+
+    @Override
     public void checkpointed(ByteBuffer checkpoint) {
         progressed();
         CheckedBytes bytes = CheckedBytes.of(checkpoint);
@@ -365,6 +376,7 @@ public final class Run implements StoredRun {
             newCheckpoint = Optional.of(bytes);
         }
         checkpointHash = Optional.of(bytes.hashCode());
+        knowsCheckpoint = true;
         runs.changed().add(this);
         if (runs.isRetired()) {
             handBackIfCheap();

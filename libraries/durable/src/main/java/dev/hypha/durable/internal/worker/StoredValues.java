@@ -3,7 +3,6 @@ package dev.hypha.durable.internal.worker;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.store.Transaction;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
@@ -23,6 +22,6 @@ public record StoredValues(Parent parent) {
     private long ask(String kind, String name, Function<Transaction, Long> first) {
         String subject = kind + " '" + Names.text("the name of " + kind, name) + "'"; // part of the format
         parent.requireRepeatable(subject);
-        return parent.journal().ask(subject, Long.class, false, Optional.empty(), first);
+        return parent.journal().draw(subject, first);
     }
 }
