@@ -4,6 +4,7 @@ import static dev.hypha.durable.ScriptsCalls.repeatable;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.testkit.internal.Await;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -137,10 +138,22 @@ class UnchangedCodeTest extends WithWorkers {
     }
 
     @Test
-    void aHistoryThatShowsTheSixthReleaseKeepsItsCheck() throws Exception {
+    void aHistoryThatRestsThroughTheUpgradeGetsTheStampOfThatDeployment() throws Exception {
         begin(this::offer);
         storeAsEarlierRelease();
+
+        deploy();
+
+        Await.until(() -> database.count("$waits WHERE kind = 'code' AND value LIKE '1 inherited %'") == 1);
+        closeLate();
+        assertEquals("closed", join("id"));
+    }
+
+    @Test
+    void aHistoryThatShowsTheSixthReleaseKeepsItsCheck() throws Exception {
+        begin(this::offer);
         database.sql("INSERT INTO $waits (seq, kind, name, value) SELECT seq, 'attempt', '', '1' FROM $queue");
+        storeAsEarlierRelease();
         closeLate();
         assertBlocked();
     }

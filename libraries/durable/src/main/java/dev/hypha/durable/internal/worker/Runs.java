@@ -82,11 +82,21 @@ final class Runs {
         if (UnitNames.isPinned(unit)) {
             return new CodeHashes(StableHash.of(unit), StableHash.of(unit));
         }
-        return (unit.isEmpty()
-                        ? codeByFunction.computeIfAbsent(
-                                function.id(), _ -> context.host().watchCode(function))
-                        : context.host().watchCode(function))
-                .get();
+        return (unit.isEmpty() ? watchOf(function) : context.host().watchCode(function)).get();
+    }
+
+    /// Empty if the function is not on this worker's class path.
+    Optional<CodeHashes> codeOf(long function) {
+        return Optional.ofNullable(codeByFunction.get(function))
+                .or(() -> context.host().runnable().stream()
+                        .filter(each -> each.id() == function)
+                        .findAny()
+                        .map(this::watchOf))
+                .map(Supplier::get);
+    }
+
+    private Supplier<CodeHashes> watchOf(FunctionDescriptor<?, ?> function) {
+        return codeByFunction.computeIfAbsent(function.id(), _ -> context.host().watchCode(function));
     }
 
     WaitingBudget<Parent> budget() {

@@ -27,7 +27,7 @@ final class UpkeepLoop {
     private final LeaseKeeper lease;
     private final TroubleLog trouble;
     private final TroubleLog damage;
-    private final Sweeper sweeper = new Sweeper();
+    private final Sweeper sweeper;
     private final OnceLog undefined = new OnceLog(Worker.class);
     private final Alarm alarm = new Alarm();
     private volatile long countAt = System.nanoTime();
@@ -35,9 +35,10 @@ final class UpkeepLoop {
     private volatile long oldestHeldSeconds;
     private volatile boolean stopped;
 
-    UpkeepLoop(WorkerContext context, LeaseKeeper lease) {
+    UpkeepLoop(WorkerContext context, LeaseKeeper lease, Sweeper sweeper) {
         this.context = context;
         this.lease = lease;
+        this.sweeper = sweeper;
         this.trouble = new TroubleLog(context.node());
         this.damage = new TroubleLog(context.node());
     }

@@ -82,7 +82,7 @@ public final class Worker {
         this.context = context;
         this.runs = new Runs(context, alarm);
         this.leases = new LeaseKeeper(context, () -> runs.all().forEach(Run::handBack), alarm::ring);
-        this.upkeep = new UpkeepLoop(context, leases);
+        this.upkeep = new UpkeepLoop(context, leases, new Sweeper(runs::codeOf));
         this.recorder = new Recorder(context, runs);
         this.claimer = new Claimer(context, runs, leases, recorder);
         this.stuckSlots = new StuckSlots(runs);
