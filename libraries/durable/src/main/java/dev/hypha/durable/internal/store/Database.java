@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
-/// The connections to one database. Thread safe. Every method throws [DurableException] instead of an `SQLException`.
+/// The connections to one database. Thread safe. Every method throws `DurableException` instead of an `SQLException`.
 public abstract class Database implements AutoCloseable {
     /// How long a statement may take, or wait for a lock.
     static final Duration TIMEOUT = Duration.ofSeconds(10);
