@@ -19,6 +19,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.Month;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ abstract class Surroundings {
     double total;
     int superstep;
     int partition;
+    Instant validUntil;
     Path folder;
     DataFile scan;
     List<String> files;

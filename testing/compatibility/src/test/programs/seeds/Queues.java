@@ -38,8 +38,9 @@ final class Queues {
             await(0);
             return;
         }
-        Process encoder = TaskContext.current()
-                .start(new ProcessBuilder("nice", "-n", "19", "timeout", "" + PATIENCE_SECONDS, "sh", "-c", "while :; do :; done"));
+        // One process: a wrapper such as `timeout` leaves its child running if it is ended just after its start.
+        String work = "while ((SECONDS < " + PATIENCE_SECONDS + ")); do :; done; exit 124";
+        Process encoder = TaskContext.current().start(new ProcessBuilder("nice", "-n", "19", "bash", "-c", work));
         latches.getFirst().countDown();
         if (latches.getFirst().getCount() == 0) {
             ProcessHandle.current().children().forEach(ProcessHandle::destroy);
