@@ -87,7 +87,7 @@ class RunHereTest extends RunFixture {
 
         probe.await("worker-1: the worker is lost (it has stopped answering");
         probe.await("worker-1: the worker is back");
-        ask(probe, "greet again");
+        ask(probe, "anywhere again");
         assertHas(finish(probe), "[worker-1] printed again");
     }
 
