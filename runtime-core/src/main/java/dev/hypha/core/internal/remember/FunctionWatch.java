@@ -47,7 +47,7 @@ final class FunctionWatch {
     /// What the fingerprint is for.
     ///
     /// @param counts chooses its parts by their names
-    /// @param unexaminable is told why there is none, so that a random one stands for it
+    /// @param unexaminable gets the cause if there is none, so that a random one stands for it
     record Purpose(Reach.Extent extent, Predicate<String> counts, Consumer<Throwable> unexaminable) {}
 
     /// @param reaches the code that was read for this function, by the classes of the objects that it was given
