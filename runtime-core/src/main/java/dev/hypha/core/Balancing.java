@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
-import dev.hypha.Strategy;
 import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.scheduling.Balancer;
 import dev.hypha.placement.internal.Chooser;
@@ -77,9 +76,7 @@ final class Balancing {
 
     private void add(SpawnedCall<?> spawned, NodeId at, boolean isFull) {
         Call<?> call = spawned.call();
-        if (isBound(spawned)
-                || spawned.dispatcher.files().keepInPlace(spawned)
-                || !(isFull || isChosenByLoad(call.placement().strategy()))) {
+        if (!(isFull ? MoveCause.FULL_NODE : MoveCause.BUSY_NODE).moves(spawned)) {
             return;
         }
         spawned.extras().enterBalancing();
@@ -117,17 +114,6 @@ final class Balancing {
         return link.callee().rooms().isFull(spawned.call().placement().rules().resources());
     }
 
-    /// A call stays if its node may remember something for its idempotency key or affinity, which is worth the wait,
-    /// or if its placement allows only that node. It also stays if it may have run there, or is kept apart from
-    /// others.
-    static boolean isBound(SpawnedCall<?> call) {
-        return call.known().history().isResent()
-                || SuspectCalls.isSuspect(call)
-                || call.hasKey()
-                || Chooser.isWorthWaiting(call.call().placement().strategy())
-                || call.call().placement().rules().node().isPresent();
-    }
-
     /// Whether a node could have a call that waits elsewhere.
     boolean mayTake(Destination other, SpawnedCall<?> spawned) {
         Call<?> call = spawned.call();
@@ -140,11 +126,6 @@ final class Balancing {
                         .failedNodes()
                         .contains(other.info().id())
                 && !health.skipped(call).contains(other.info().id());
-    }
-
-    /// With any other strategy, the program has decided how many calls each node gets.
-    private static boolean isChosenByLoad(Strategy strategy) {
-        return strategy instanceof Strategy.LeastLoaded || strategy instanceof Strategy.Near;
     }
 
     /// Records that a call starts, or that its attempt has ended.

@@ -1,8 +1,6 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
-import dev.hypha.Placement;
-import dev.hypha.Strategy;
 import dev.hypha.core.internal.caller.HeldBack;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.transport.internal.ManagedConnection;
@@ -116,13 +114,8 @@ final class Detours {
         }
     }
 
-    /// With another strategy or with preferences, the program has said where it wants the call.
     private boolean divert(SpawnedCall<?> call, CallerLink link, List<Room> rooms) {
-        Placement placement = call.call().placement();
-        if (rooms.isEmpty()
-                || Balancing.isBound(call)
-                || !(placement.strategy() instanceof Strategy.LeastLoaded)
-                || !placement.rules().preferred().isEmpty()) {
+        if (rooms.isEmpty() || !MoveCause.SLOW_CONNECTION.moves(call)) {
             return false;
         }
         Optional<Room> best = rooms.stream()
@@ -154,7 +147,7 @@ final class Detours {
                                         && each.link.interruption().wasHeardDuring(interruption))))
                 .toList();
         Predicate<SpawnedCall<?>> hasOther = call ->
-                !call.known().history().isResent() && others.stream().anyMatch(each -> balancing.mayTake(each, call));
+                MoveCause.ABSENT_NODE.moves(call) && others.stream().anyMatch(each -> balancing.mayTake(each, call));
         link.outgoing()
                 .leaveBehind(call ->
                         call.isDone() || call.isCancelRequested() || (hasOther.test(call) && survivesLoss(call, link)));
