@@ -1,21 +1,17 @@
 package dev.hypha.core.internal.scheduling;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.MINUTES;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /// Finds how many calls of a function get a turn on a node. The number begins at that of the processors, and grows
-/// while that pays, like the window of TCP. `docs/queue-internals.md` has the table of the rules.
+/// while that pays, like the window of TCP. After each period, the [LimitRule]s turn the [LimitPeriod] and the
+/// [LimitState] into the next limit.
 ///
 /// Its monitor is for the threads that lack the queue's lock: those of calls that begin, and those that read.
 public final class ConcurrencyLimit {
-    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
-
-    /// Calls that download something show only after this time what they need.
-    private static final long CAUTION_NANOS = MILLISECONDS.toNanos(500);
-
     /// Calls that arrive with this gap, and find at most so many waiting, are no batch.
     private static final long STEADY_NANOS = MILLISECONDS.toNanos(2);
 
@@ -24,18 +20,14 @@ public final class ConcurrencyLimit {
 
     private static final int STEADY_WAITING_MAX = 4;
 
-    /// A further pooled thread builds and keeps its own values, so it must gain this part of the processors.
-    private static final double POOLED_IDLE_MIN = 0.1;
-
     /// Calls have shown that they take memory if the heap would not hold so many times as many.
     private static final int NOTICED_GROWTH = 16;
 
-    private static final int AVERAGED_TICKS = 16;
-    private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
-    private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
-    private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
-
     private final FunctionProfile function;
+    private final TurnHolders holders = new TurnHolders();
+    private final PeriodMeter period = new PeriodMeter();
+    private final LimitUse use = new LimitUse();
+    private final LimitStall stall = new LimitStall();
     private final Deadlines deadlines = new Deadlines();
     private HeapShare heap;
     private CallTimes times = new CallTimes();
@@ -45,43 +37,13 @@ public final class ConcurrencyLimit {
     /// Whether a `concurrency` or a need says how many calls may run. Then only memory holds them back.
     volatile boolean isSizedByUser;
 
+    /// 0 until the first call.
+    private int limit;
+
+    private volatile LimitState state = new LimitState.Growing(0);
+    private @Nullable LimitRule lastRule;
     private int processors;
-    private int calls;
-    private LimitReason reason = LimitReason.GROWS;
-
     private boolean hasPrograms;
-    volatile boolean hadFullHeap;
-    private boolean gotError;
-
-    private int running;
-    private int begun;
-    private boolean hasEnds;
-    private int escapes;
-
-    /// How many more calls start beyond the limit, because those that run seem to wait for them.
-    private int toMeet;
-
-    private boolean isMeeting;
-
-    /// The part of the processors that the calls have recently left unused at the limit.
-    private double idleShare;
-
-    // Since the last adjustment.
-    private int peak;
-    private boolean hadArrivals;
-    private boolean hadProcessor;
-    private boolean computed;
-
-    private long lastTickNanos;
-    private long lastAdjustmentNanos;
-    private long lastRaiseNanos;
-    private long lastReachedNanos;
-    private long lastRenewalNanos;
-    private long piledUpNanos;
-    private long lastSteadyStepNanos;
-    private long lastArrivalNanos;
-    private long lastProgressNanos;
-    private long silentSinceNanos;
 
     ConcurrencyLimit(FunctionProfile function) {
         this.function = function;
@@ -92,44 +54,39 @@ public final class ConcurrencyLimit {
 
     /// @param isNew whether the call has not waited
     synchronized void granted(boolean isNew, long now) {
-        running++;
-        toMeet = Math.max(0, toMeet - 1);
-        hadArrivals |= isNew;
-        lastArrivalNanos = isNew ? now : lastArrivalNanos;
-        if (running > calls && isSteady(now)) {
-            calls++;
-            lastSteadyStepNanos = now;
+        holders.granted();
+        stall.granted();
+        if (isNew) {
+            period.arrived();
+            use.arrived(now);
+        }
+        if (holders.running() > limit && isSteady(now) && state instanceof LimitState.Growing growing) {
+            limit++;
+            growing.lastStepNanos = now;
         }
     }
 
     synchronized void began(Ticket<?> ticket, long now) {
         if (ticket.turn != Turns.Place.LATE && ticket.hasTurn() && ticket.beside == 0) {
-            silentSinceNanos = begun == 0 ? now : silentSinceNanos;
-            peak = Math.max(peak, ++begun);
-            ticket.beside = begun;
-            ticket.beganNanos = now;
+            holders.began(ticket, now);
+            period.began(holders.begun());
         }
     }
 
     /// Returns for how long the call has run; 0 if it gives its turn back before it began.
     synchronized long ended(Ticket<?> ticket, long now) {
-        running--;
+        holders.ended(ticket, now);
         if (ticket.beside == 0) {
             return 0;
         }
         long nanos = now - ticket.beganNanos;
-        begun--;
         deadlines.ended(ticket, times.hasQueued());
-        times.add(nanos, ticket.beside, calls);
+        times.add(nanos, ticket.beside, limit);
         ticket.beganNanos = ticket.beside = 0;
-        function.quick.endedWithTurn(nanos, begun, processors);
-        toMeet = 0;
-        isMeeting &= !hasRoom();
-        hasEnds = true;
-        escapes = 0;
-        lastProgressNanos = silentSinceNanos = now;
+        function.quick.endedWithTurn(nanos, holders.begun(), processors);
+        stall.ended(hasRoom(), now);
         if (queueElsewhere()) { // so that the next batch does not begin with the overshoot of this one
-            calls = Math.min(calls, Math.max(times.supported(), Math.max(processors, 2 * (running + 1))));
+            limit = Math.min(limit, Math.max(times.supported(), Math.max(processors, 2 * (holders.running() + 1))));
         }
         return nanos;
     }
@@ -137,43 +94,41 @@ public final class ConcurrencyLimit {
     // ---- who may start
 
     boolean hasRoom() {
-        return running < calls;
+        return holders.running() < limit;
     }
 
     int room(int nodeProcessors) {
-        return Math.max(0, (calls == 0 ? nodeProcessors : calls) - running);
+        return Math.max(0, (limit == 0 ? nodeProcessors : limit) - holders.running());
     }
 
     private boolean queueElsewhere() {
         return !isSizedByUser && times.hasQueued();
     }
 
-    public boolean isSizedByUser() {
-        return isSizedByUser;
-    }
-
     /// Whether only a queue outside the node speaks against some more calls.
     synchronized boolean onlyQueues(int more) {
-        return queueElsewhere() && !hadFullHeap && !hasPrograms && heap.fitting() > running + more;
+        return queueElsewhere() && !hadFullHeap() && !hasPrograms && heap.fitting() > holders.running() + more;
     }
 
     /// Whether a call starts although there is no room.
     synchronized boolean letsPass(Ticket<?> ticket, long now) {
-        return !hadFullHeap
+        int running = holders.running();
+        return !hadFullHeap()
                 && (ticket.passesLimit
-                        || (toMeet > 0 && running < heap.fittingOnce())
+                        || (stall.awaitsCalls() && running < heap.fittingOnce())
                         || (ticket.timeoutNanos != 0 && running < heap.barelyFitting() && isUrgent(ticket, now))
                         || (function.waiting <= STEADY_WAITING_MAX && isSteady(now)));
     }
 
     private boolean isSteady(long now) {
-        boolean isKnown = times.longest() > 0 || now - piledUpNanos >= CAUTION_NANOS;
-        return reason == LimitReason.GROWS
+        boolean isKnown = times.longest() > 0 || use.isCautionOver(now);
+        return state instanceof LimitState.Growing growing
                 && !hasPrograms
-                && now - lastSteadyStepNanos >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
+                && now - growing.lastStepNanos >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
     }
 
     private boolean isUrgent(Ticket<?> ticket, long now) {
+        int running = holders.running();
         boolean takeMemory = heap.fitting() < Math.min(NOTICED_GROWTH * running, running + function.waiting);
         long spare = deadlines.spareNanos(ticket, times, hasPrograms || heap.isTheirs(), takeMemory);
         return now - ticket.arrivedNanos >= spare;
@@ -184,38 +139,39 @@ public final class ConcurrencyLimit {
     /// Prepares for [#tick]s, because calls arrive.
     synchronized void watch(int nodeProcessors, long usedHeap, long now) {
         processors = nodeProcessors;
-        if (calls == 0 || now - lastReachedNanos >= FORGOTTEN_NANOS) {
+        if (limit == 0 || use.isForgotten(now)) {
             forget(now);
         }
         renew(usedHeap, now);
-        lastTickNanos =
-                lastAdjustmentNanos = lastRaiseNanos = lastArrivalNanos = lastSteadyStepNanos = lastProgressNanos = now;
+        state = state.afterRest(now);
+        period.resume(now);
+        use.arrived(now);
+        stall.progressed(now);
         isWatched = true;
     }
 
     private void forget(long now) {
-        calls = Math.max(processors, 2 * running);
+        limit = Math.max(processors, 2 * holders.running());
         times = new CallTimes();
-        reason = LimitReason.GROWS;
         heap = new HeapShare(function.isPooled);
-        gotError = hadFullHeap = false;
-        lastReachedNanos = now;
+        state = state.afterForgetting(period.sinceNanos());
+        use.reached(now);
     }
 
     /// Forgets the times of earlier calls.
     void forgetTimes() {
         times = new CallTimes();
-        hasEnds = false;
+        holders.forgetEnds();
     }
 
     /// The garbage of an earlier batch of large calls must not count as the application's.
     private void renew(long usedHeap, long now) {
-        if (reason != LimitReason.HEAP) {
+        if (state.reason() != LimitReason.HEAP) {
             heap.renew(usedHeap);
         }
-        hasEnds = false;
+        holders.forgetEnds();
         deadlines.renew();
-        lastRenewalNanos = piledUpNanos = now;
+        use.renewed(now);
     }
 
     /// Adjusts the limit if that is due. It is no longer watched if no call runs or waits.
@@ -223,162 +179,136 @@ public final class ConcurrencyLimit {
     /// @param othersCompute whether calls of other functions have computed, and so may be what fills the heap
     synchronized void tick(Readings readings, boolean othersCompute, long now) {
         function.turns.tick(times.recent(), now);
-        function.countCrowding(now - lastTickNanos, processors);
-        lastTickNanos = now;
-        computed |= function.load > 0;
-        hadProcessor |= function.load < processors * Usage.PROCESSOR;
-        if (!hasRoom()) {
-            idleShare += (Math.max(0, 1 - (double) function.active / processors) - idleShare) / AVERAGED_TICKS;
-        }
-        if (now - lastAdjustmentNanos < PERIOD_NANOS) {
+        period.tick(function, processors, !hasRoom(), now);
+        if (!period.isOver(now)) {
             return;
         }
-        if (running == 0 && peak == 0 && function.waiting == 0) {
+        if (holders.running() == 0 && period.peak() == 0 && function.waiting == 0) {
             isWatched = false;
             return;
         }
         if (function.quick.needTurns()) {
             adjust(readings, othersCompute, now);
         }
-        lastAdjustmentNanos = now;
-        peak = begun;
-        hadArrivals = hadProcessor = computed = false;
+        period.beginPeriod(holders.begun(), now);
     }
 
     private void adjust(Readings readings, boolean othersCompute, long now) {
-        boolean isReached = isReached();
+        boolean wasReached = isReached();
         Readings.HeapBytes bytes = readings.heap();
-        if (isReached || function.waiting > 0) {
-            lastReachedNanos = lastRenewalNanos = now;
-        } else if (now - lastReachedNanos >= FORGOTTEN_NANOS) {
-            forget(now);
-            renew(bytes.used(), now);
-        } else if (now - lastRenewalNanos >= PATIENCE_NANOS
-                || now - Math.max(lastArrivalNanos, lastReachedNanos) >= CAUTION_NANOS) {
-            renew(bytes.used(), now);
-        }
+        noteUse(wasReached || function.waiting > 0, bytes.used(), now);
         if (othersCompute && !function.computes()) {
             heap.renew(bytes.used());
         }
-        heap.read(bytes, peak);
-        calls = Math.max(1, calls - heap.judge(peak, now));
+        heap.read(bytes, period.peak());
+        limit = Math.max(1, limit - heap.judge(period.peak(), now));
 
-        // In a new JVM one call loads a library while the others wait for it, and none has allocated what it needs.
-        boolean waitForClasses = isStarting(now) && function.computes() && readings.loadsClasses(function);
-        boolean areUnderWay = 2 * begun > running && !waitForClasses; // else they decode or load
-        if ((isSizedByUser || !followsTimes(now)) && isReached() && (hasEnds || areUnderWay)) {
-            reason = grow(readings, now);
-        } else if (!isReached && function.waiting > 0) { // the heap may show a growth late
-            calls = Math.min(calls, Math.max(Math.max(processors, heap.peak()), heap.fitting()));
+        LimitPeriod observed = observe(readings, wasReached, now);
+        follow(LimitRule.decide(state, observed, now), observed, now);
+        if (!observed.calls().areUnderWay()) {
+            use.notUnderWay(now);
         }
-
-        if (!areUnderWay) {
-            piledUpNanos = now;
-        }
-        if (!isReached) {
-            lastProgressNanos = now;
+        if (!wasReached) {
+            stall.progressed(now);
         }
     }
 
-    /// Whether the first calls have lately begun, and none has ended.
-    public synchronized boolean isStarting(long now) {
-        return !hasEnds && now - silentSinceNanos < PATIENCE_NANOS;
+    private void noteUse(boolean isInUse, long usedHeap, long now) {
+        if (isInUse) {
+            use.reached(now);
+        } else if (use.isForgotten(now)) {
+            forget(now);
+            renew(usedHeap, now);
+        } else if (use.needsRenewal(now)) {
+            renew(usedHeap, now);
+        }
+    }
+
+    private LimitPeriod observe(Readings readings, boolean wasReached, long now) {
+        LimitPeriod.Calls calls = new LimitPeriod.Calls(
+                function.isPooled,
+                holders.running(),
+                holders.begun(),
+                period.peak(),
+                !wasReached && function.waiting > 0,
+                holders.haveEnded(),
+                holders.areStarting(now) && function.computes() && readings.loadsClasses(function));
+        return new LimitPeriod(
+                limit,
+                processors,
+                calls,
+                period.load(readings.programsOf(function)),
+                heap.estimate(limit, now),
+                observeTimes(now));
+    }
+
+    private LimitPeriod.Times observeTimes(long now) {
+        OptionalInt wanted = isSizedByUser ? OptionalInt.empty() : judgeTimes(now);
+        return new LimitPeriod.Times(
+                wanted,
+                !isSizedByUser && times.expectsEnds(holders.silenceNanos(now)) ? times.supported() : Integer.MAX_VALUE,
+                holders.haveEnded() ? times.isFlat() : use.isCautionOver(now),
+                times.recent());
+    }
+
+    /// Returns the limit for the next round if the calls are slow.
+    private OptionalInt judgeTimes(long now) {
+        if (holders.begun() > 0 && times.haveStopped(holders.silenceNanos(now))) {
+            times.endRounds();
+            if (function.waiting == 0) {
+                times = new CallTimes();
+                if (state.reason() == LimitReason.QUEUES_ELSEWHERE) {
+                    state = state.afterRule(LimitReason.GROWS, period.sinceNanos());
+                }
+            }
+        }
+        int wanted = times.adjust(limit, holders.running(), function.waiting > 0, period.hadArrivals());
+        if (wanted > limit && (hadFullHeap() || hasPrograms || !period.hadProcessor() || wanted > heap.fitting())) {
+            times.acceptSlow();
+        }
+        return times.areSlow() ? OptionalInt.of(Math.max(wanted, Math.min(limit, processors))) : OptionalInt.empty();
+    }
+
+    private void follow(LimitRule.Decision decision, LimitPeriod observed, long now) {
+        LimitRule rule = decision.rule();
+        lastRule = rule;
+        state = state.afterRule(decision.reason(), period.sinceNanos());
+        if (rule.knowsPrograms()) {
+            hasPrograms = observed.load().programs() != Readings.Programs.NONE;
+        }
+        switch (rule) {
+            case HEAP_TRIAL -> limit += heap.beginTrial(limit, true);
+            case LEAP, STEP -> raise(decision.limit(), now);
+            default -> limit = decision.limit();
+        }
+    }
+
+    private void raise(int to, long now) {
+        state = state.afterRaise(now);
+        limit = to;
+        stall.progressed(now);
     }
 
     /// Gives way if it has been reached for long without an end or a raise, which is known only at an adjustment.
     synchronized void escapeStall(Readings readings, long now) {
-        long stalled = now == lastAdjustmentNanos ? now - lastProgressNanos : 0;
-        boolean isOverdue = stalled >= Stalls.doubled(Stalls.BLOCKED_PATIENCE_NANOS, escapes) + 2 * times.recent();
-        // Once until calls end, because they may as well wait for a resource, and more may keep arriving.
-        boolean mayMeet = reason == LimitReason.HEAP && !function.isPooled && !isMeeting && function.waiting > 0;
-        if (mayMeet
-                && stalled >= Stalls.MEETING_PATIENCE_NANOS
+        if (now != period.sinceNanos()) {
+            return;
+        }
+        int running = holders.running();
+        LimitReason reason = state.reason();
+        boolean isOverdue = stall.isOverdue(times.recent(), now);
+        if (reason == LimitReason.HEAP
+                && !function.isPooled
+                && function.waiting > 0
+                && stall.mayMeet(now)
                 && heap.holds(running, function.waiting)
                 && readings.blockerOf(function).meansMeeting(isOverdue)) {
-            isMeeting = true;
-            toMeet = function.waiting;
-            lastProgressNanos = now;
+            stall.meet(function.waiting, now);
         } else if (isOverdue) {
-            escapes++;
+            stall.escaped();
             boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
-            raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
+            raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, limit / 8)), now);
         }
-    }
-
-    private boolean isReached() {
-        return Math.max(peak, running) >= calls;
-    }
-
-    boolean isGrowing() {
-        return reason == LimitReason.GROWS && !queueElsewhere();
-    }
-
-    synchronized boolean mayGrow() {
-        return function.quick.needTurns() && (hadProcessor || reason != LimitReason.PROCESSORS) && isReached();
-    }
-
-    /// @return whether the calls are slow, so that only their times decide
-    private boolean followsTimes(long now) {
-        if (begun > 0 && times.haveStopped(now - silentSinceNanos)) {
-            times.endRounds();
-            if (function.waiting == 0) {
-                times = new CallTimes();
-                reason = reason == LimitReason.QUEUES_ELSEWHERE ? LimitReason.GROWS : reason;
-            }
-        }
-        int wanted = times.adjust(calls, running, function.waiting > 0, hadArrivals);
-        if (wanted > calls && (hadFullHeap || hasPrograms || !hadProcessor || wanted > heap.fitting())) {
-            times.acceptSlow();
-        } else {
-            calls = Math.max(wanted, Math.min(calls, processors));
-        }
-        reason = times.areSlow() ? LimitReason.QUEUES_ELSEWHERE : reason;
-        return times.areSlow();
-    }
-
-    private LimitReason grow(Readings readings, long now) {
-        int fitting = heap.fitting();
-        if (gotError && now - lastRaiseNanos < FULL_HEAP_PAUSE_NANOS + Math.min(times.recent(), PATIENCE_NANOS)) {
-            return LimitReason.FULL_HEAP;
-        }
-        if (!hadProcessor || (function.isPooled && computed && idleShare < POOLED_IDLE_MIN)) {
-            return LimitReason.PROCESSORS;
-        }
-        if (fitting <= calls) {
-            calls += peak != calls ? 0 : heap.tryMore(calls, now);
-            return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.HEAP;
-        }
-        Readings.Programs programs = readings.programsOf(function);
-        hasPrograms = programs != Readings.Programs.NONE;
-        if (programs == Readings.Programs.EXCEED_PROCESSORS) {
-            calls -= calls > processors && running <= calls ? 1 : 0;
-            return LimitReason.PROGRAMS;
-        }
-        if (programs == Readings.Programs.USE_ALL_PROCESSORS && calls >= processors) {
-            return LimitReason.PROGRAMS;
-        }
-        if (programs == Readings.Programs.USE_ALL_MEMORY) {
-            return LimitReason.PROGRAM_MEMORY;
-        }
-        boolean onlyWait = !function.isPooled
-                && !hadFullHeap
-                && !hasPrograms
-                && (hasEnds ? times.isFlat() : now - piledUpNanos >= CAUTION_NANOS);
-
-        // Only half of the way, because the next steps come before its calls have allocated.
-        long leap = onlyWait ? Math.min(4L * calls, heap.surelyFitting() / 2) : 0;
-        int most = Math.min(
-                heap.withoutNewest(fitting),
-                !isSizedByUser && times.expectsEnds(now - silentSinceNanos) ? times.supported() : fitting);
-        if (most > calls) {
-            raise((int) Math.min(most, Math.max(leap, calls + 1L + calls / 4)), now);
-        }
-        return hadFullHeap ? LimitReason.FULL_HEAP : LimitReason.GROWS;
-    }
-
-    private void raise(int to, long now) {
-        calls = to;
-        lastRaiseNanos = lastProgressNanos = now;
     }
 
     /// Halves the limit, because the heap was full while some calls ran, and returns the new one.
@@ -386,20 +316,57 @@ public final class ConcurrencyLimit {
     /// @param isLikelyCause whether one of them got the error
     public synchronized int halve(int ran, boolean isLikelyCause, long now) {
         function.quick.needTurns = true;
-        gotError |= isLikelyCause;
-        hadFullHeap = true;
-        reason = LimitReason.FULL_HEAP;
-        calls = Math.max(1, ran / 2);
+        state = state.afterFullHeap(isLikelyCause, now);
+        limit = Math.max(1, ran / 2);
         heap.overflowedWith(ran);
-        lastReachedNanos = lastRaiseNanos = lastProgressNanos = now;
-        return calls;
+        use.overflowed(now);
+        stall.progressed(now);
+        return limit;
     }
 
     // ---- reading
 
+    private boolean isReached() {
+        return Math.max(period.peak(), holders.running()) >= limit;
+    }
+
+    boolean isGrowing() {
+        return state instanceof LimitState.Growing && !queueElsewhere();
+    }
+
+    synchronized boolean mayGrow() {
+        return function.quick.needTurns()
+                && (period.hadProcessor() || state.reason() != LimitReason.PROCESSORS)
+                && isReached();
+    }
+
+    public boolean isSizedByUser() {
+        return isSizedByUser;
+    }
+
+    boolean hadFullHeap() {
+        return state.hadFullHeap();
+    }
+
+    LimitState state() {
+        return state;
+    }
+
+    /// The rule that has decided the last period.
+    synchronized Optional<LimitRule> lastRule() {
+        return Optional.ofNullable(lastRule);
+    }
+
+    /// Whether the first calls have lately begun, and none has ended.
+    public synchronized boolean isStarting(long now) {
+        return holders.areStarting(now);
+    }
+
     /// Whether calls have turns, and nothing shows that they take longer than a time.
     synchronized boolean endWithin(long nanos, long now) {
-        return running > 0 && times.recent() < nanos && (begun == 0 || now - silentSinceNanos < nanos);
+        return holders.running() > 0
+                && times.recent() < nanos
+                && (holders.begun() == 0 || holders.silenceNanos(now) < nanos);
     }
 
     /// The limit and its reason, if calls wait for it or would.
@@ -409,8 +376,9 @@ public final class ConcurrencyLimit {
 
     /// The limit and its reason, while it applies and calls run.
     public synchronized Optional<Reached> current() {
+        LimitReason reason = state.reason();
         boolean applies = isWatched && function.quick.needTurns();
-        return applies ? Optional.of(new Reached(calls, reason, reason.describe(heap, times))) : Optional.empty();
+        return applies ? Optional.of(new Reached(limit, reason, reason.describe(heap, times))) : Optional.empty();
     }
 
     /// A limit, and why it is not higher.

@@ -113,7 +113,7 @@ public final class FunctionLimits<C> {
     }
 
     int room(FunctionProfile function, Needs needs) {
-        boolean holds = function.quick.needTurns() && (function.limit.hadFullHeap || !arePassedBy(needs));
+        boolean holds = function.quick.needTurns() && (function.limit.hadFullHeap() || !arePassedBy(needs));
         return holds ? function.limit.room(processors) : Integer.MAX_VALUE;
     }
 
@@ -128,7 +128,7 @@ public final class FunctionLimits<C> {
     public List<NodeReadings.Limit> readings() {
         Map<String, NodeReadings.Limit> byName = new TreeMap<>();
         for (FunctionProfile each : limited) {
-            if (slowStart || each.limit.hadFullHeap) {
+            if (slowStart || each.limit.hadFullHeap()) {
                 each.limit.current().ifPresent(limit -> {
                     LimitReason kind = usesAllProcessors(each) ? LimitReason.PROCESSORS : limit.kind();
                     String reason = kind.name().toLowerCase(Locale.ROOT);

@@ -79,12 +79,12 @@ final class HeapShare {
     }
 
     /// How many fit even if none of the new objects is garbage.
-    int surelyFitting() {
+    private int surelyFitting() {
         return withoutNewest(fitting(SHARE, usedBefore, heap.used()));
     }
 
     /// Lowers a number of calls that seem to fit, because those that have just started may not have allocated yet.
-    int withoutNewest(int fitting) {
+    private int withoutNewest(int fitting) {
         return settledCalls >= 0.9 * calls ? fitting : (int) (fitting * settledCalls / calls);
     }
 
@@ -109,17 +109,20 @@ final class HeapShare {
         return (int) (Math.max(1, calls) * share * (heap.max() - before) / Math.max(1, now - before));
     }
 
-    /// Begins a [HeapTrial] if one is due, and its calls would fit in any case.
-    ///
-    /// @return how many more calls to start for it
-    int tryMore(int limit, long now) {
-        boolean isDue = trial == null && (confirmations == 0 || now - confirmed >= TRIAL_PAUSE_NANOS << confirmations);
-        return isDue && fitting(isTheirs() ? SHARE_OF_REPEATS : SHARE_MAX, liveBefore, heap.live()) > limit + limit / 8
-                ? beginTrial(limit, true)
-                : 0;
+    LimitPeriod.Heap estimate(int limit, long now) {
+        int fitting = fitting();
+        int forTrial = isTrialDue(limit, now) ? HeapTrial.callsBeside(limit) : 0;
+        return new LimitPeriod.Heap(fitting, withoutNewest(fitting), surelyFitting(), calls, forTrial);
     }
 
-    /// Begins a trial in any case.
+    /// Whether it is time for a [HeapTrial], and its calls would fit in any case.
+    private boolean isTrialDue(int limit, long now) {
+        return trial == null
+                && (confirmations == 0 || now - confirmed >= TRIAL_PAUSE_NANOS << confirmations)
+                && fitting(isTheirs() ? SHARE_OF_REPEATS : SHARE_MAX, liveBefore, heap.live()) > limit + limit / 8;
+    }
+
+    /// Begins a trial, and returns how many more calls to start for it.
     ///
     /// @param takesBack whether its calls are too many if they take memory
     int beginTrial(int limit, boolean takesBack) {
@@ -149,11 +152,6 @@ final class HeapShare {
     /// Whether a trial has shown that the calls take the memory.
     boolean isTheirs() {
         return confirmations > 0;
-    }
-
-    /// The most calls that have run at once.
-    int peak() {
-        return calls;
     }
 
     private long bytesOfEach() {

@@ -29,8 +29,13 @@ public final class HeapTrial {
     public HeapTrial(Readings.HeapBytes before, int calls, long bytesOfEach) {
         this.before = before;
         this.callsBefore = calls;
-        this.more = Math.max(1, calls / 8);
+        this.more = callsBeside(calls);
         this.noticed = more * bytesOfEach / 8; // little, as other functions may have much of the growth
+    }
+
+    /// How many more calls a trial needs while so many run.
+    static int callsBeside(int calls) {
+        return Math.max(1, calls / 8);
     }
 
     /// How many more calls it needs.

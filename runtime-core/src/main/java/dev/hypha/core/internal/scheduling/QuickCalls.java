@@ -76,7 +76,7 @@ public final class QuickCalls {
         }
         row = Math.min(row + 1, ROW);
         runningMax = mayPileUp ? Integer.MAX_VALUE : processors + SPARE;
-        if (row == ROW && others + running.get() <= processors && !limit.hadFullHeap) {
+        if (row == ROW && others + running.get() <= processors && !limit.hadFullHeap()) {
             needTurns = false;
         }
     }

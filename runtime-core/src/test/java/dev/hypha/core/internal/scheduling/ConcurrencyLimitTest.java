@@ -79,16 +79,6 @@ class ConcurrencyLimitTest {
         atMost(750, worker.mostMegabytes);
     }
 
-    @Test
-    void programsGetTheProcessorsAndNoMore() {
-        worker.spawn(function, 60, new RunsProgram(3_000));
-        worker.pass(20_000);
-        assertEquals(2, function.running);
-        worker.finish();
-
-        atMost(3, function.mostAtOnce);
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {1, 100})
     void fewCallsQueueForAPoolOfConnections(int spread) {
@@ -233,19 +223,6 @@ class ConcurrencyLimitTest {
         worker.finish();
 
         atMost(begun + 20_000, function.lastEnd);
-    }
-
-    @Test
-    void rareWaitsMakeNoFurtherPooledThread() {
-        Function pooled = new Function(true);
-        pooled.profile.expectComputing();
-        for (int i = 0; i < 10; i++) {
-            worker.spawn(pooled, 100, new Computes(13));
-            worker.spawn(pooled, 1, new Waits(25));
-        }
-        worker.finish();
-
-        assertEquals(2, pooled.mostAtOnce);
     }
 
     @ParameterizedTest

@@ -7,10 +7,13 @@ import dev.hypha.spi.NeedResources;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /// One node with a heap of 1,000 MB, in virtual time. Its calls are lists of steps that wait, compute, allocate, or use
@@ -83,6 +86,12 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
 
     final CallQueue<Call> queue;
     final List<String> warnings = new ArrayList<>();
+
+    /// The rules that have decided a period, and the changes of state as `Growing to Held`.
+    final Set<LimitRule> rules = EnumSet.noneOf(LimitRule.class);
+
+    final Set<String> transitions = new TreeSet<>();
+    private final Map<FunctionProfile, LimitState> states = new HashMap<>();
     private final Caller caller = new Caller("caller", Caller.Kind.PEER);
     private long sequence;
     private final int processors;
@@ -102,6 +111,7 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     /// Until this time, calls that compute load classes.
     int loadsClassesUntil;
 
+    boolean programsFillMemory;
     int roundTrip;
 
     // For each new call.
@@ -144,9 +154,8 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     }
 
     void finish() {
-        while (open > 0) {
-            assertTrue(millis < 1_000_000, "the calls do not end");
-            pass(1);
+        for (int end = millis + 1_000_000; open > 0; pass(1)) {
+            assertTrue(millis < end, "the calls do not end");
         }
     }
 
@@ -162,11 +171,22 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
                         each -> each.steps.peek() instanceof Computes ? Activity.COMPUTES : Activity.WAITS,
                         true,
                         now());
+                queue.limits.limited.forEach(this::noteLimit);
             }
             for (queue.advance(now()); !asked.isEmpty() && asked.element().millis <= millis; queue.advance(now())) {
                 queue.consented(asked.remove().call.ticket, now());
             }
         }
+    }
+
+    private void noteLimit(FunctionProfile function) {
+        LimitState state = function.limit.state();
+        LimitState before = states.put(function, state);
+        if (before != null && before.getClass() != state.getClass()) {
+            transitions.add(before.getClass().getSimpleName() + " to "
+                    + state.getClass().getSimpleName());
+        }
+        function.limit.lastRule().ifPresent(rules::add);
     }
 
     /// A node measures a call of a function that is not known to compute only when it finds it computing.
@@ -285,6 +305,9 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
                 .noneMatch(
                         each -> each.function.profile.equals(function) && each.steps.peek() instanceof RunsProgram)) {
             return Programs.NONE;
+        }
+        if (programsFillMemory) {
+            return Programs.USE_ALL_MEMORY;
         }
         if (busy() > processors) {
             return Programs.EXCEED_PROCESSORS;

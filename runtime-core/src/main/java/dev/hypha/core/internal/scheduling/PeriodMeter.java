@@ -1,0 +1,74 @@
+package dev.hypha.core.internal.scheduling;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+/// Measures the present period of a [ConcurrencyLimit], tick by tick. Guarded by that limit.
+final class PeriodMeter {
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
+    private static final int AVERAGED_TICKS = 16;
+
+    private long sinceNanos;
+    private long lastTickNanos;
+    private int peak;
+    private boolean hadArrivals;
+    private boolean hadProcessor;
+    private boolean computed;
+
+    /// It spans several periods.
+    private double idleShare;
+
+    /// Goes on after a time without ticks.
+    void resume(long now) {
+        sinceNanos = lastTickNanos = now;
+    }
+
+    void beginPeriod(int begun, long now) {
+        sinceNanos = now;
+        peak = begun;
+        hadArrivals = hadProcessor = computed = false;
+    }
+
+    /// Notes a call that starts without having waited.
+    void arrived() {
+        hadArrivals = true;
+    }
+
+    void began(int begun) {
+        peak = Math.max(peak, begun);
+    }
+
+    void tick(FunctionProfile function, int processors, boolean isAtLimit, long now) {
+        function.countCrowding(now - lastTickNanos, processors);
+        lastTickNanos = now;
+        computed |= function.load > 0;
+        hadProcessor |= function.load < processors * Usage.PROCESSOR;
+        if (isAtLimit) {
+            idleShare += (Math.max(0, 1 - (double) function.active / processors) - idleShare) / AVERAGED_TICKS;
+        }
+    }
+
+    boolean isOver(long now) {
+        return now - sinceNanos >= PERIOD_NANOS;
+    }
+
+    long sinceNanos() {
+        return sinceNanos;
+    }
+
+    /// The most calls that have run at once.
+    int peak() {
+        return peak;
+    }
+
+    boolean hadArrivals() {
+        return hadArrivals;
+    }
+
+    boolean hadProcessor() {
+        return hadProcessor;
+    }
+
+    LimitPeriod.Load load(Readings.Programs programs) {
+        return new LimitPeriod.Load(hadProcessor, computed ? idleShare : 1, programs);
+    }
+}
