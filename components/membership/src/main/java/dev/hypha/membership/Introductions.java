@@ -70,6 +70,21 @@ final class Introductions {
         source = null;
     }
 
+    /// Names a worker that has joined through this node to the clients, without waiting for gossip. Nobody can dial a
+    /// client, so it would be stranded if the few workers that it knows ended before that.
+    void workerJoined(Row worker) {
+        List<Row> neighbours = table.neighbours();
+        if (neighbours.stream().filter(Introductions::isWorker).limit(FEW + 1).count() <= FEW) {
+            neighbours.stream()
+                    .filter(each -> !isWorker(each))
+                    .forEach(each -> sender.tellOf(List.of(worker), each.id()));
+        }
+    }
+
+    static boolean isWorker(Row row) {
+        return row.member().facts().runsCalls();
+    }
+
     private static boolean isFullState(Packet packet) {
         return packet.type() == PacketType.SYNC_REQUEST || packet.type() == PacketType.SYNC_REPLY;
     }

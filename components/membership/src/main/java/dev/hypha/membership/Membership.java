@@ -254,6 +254,8 @@ public final class Membership {
             return;
         }
         boolean wasDead = before != null && before.status() == Status.DEAD;
+        boolean isNew =
+                before == null || !before.status().isPresent() || packet.senderIncarnation() > before.incarnation();
         introductions.before(from, packet);
         boolean objecting = applyClaims(from, packet, nowMillis);
         if (isSuperseded()) {
@@ -262,6 +264,9 @@ public final class Membership {
         @Nullable Row sender = table.row(from);
         if (wasDead && sender != null && sender.status().isPresent()) {
             synchronizer.returned(sender, nowMillis);
+        }
+        if (isNew && sender != null && sender.status().isPresent() && Introductions.isWorker(sender)) {
+            introductions.workerJoined(sender);
         }
         answer(from, packet, objecting, nowMillis);
         introductions.after(from, packet);

@@ -14,6 +14,7 @@ import dev.hypha.spi.WireException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,7 +35,11 @@ class MembershipTest {
         final List<ClusterEvent> events = new ArrayList<>();
 
         Driver(NodeId id, long incarnation, MembershipOptions options) {
-            Member self = Member.starting(id, incarnation, List.of(), NodeFacts.NONE);
+            this(id, incarnation, options, NodeFacts.NONE);
+        }
+
+        Driver(NodeId id, long incarnation, MembershipOptions options, NodeFacts facts) {
+            Member self = Member.starting(id, incarnation, List.of(), facts);
             membership = new Membership(self, options, new SplittableRandom(1));
         }
 
@@ -91,6 +96,28 @@ class MembershipTest {
         a.on(new Event.Received(B, b.sent.remove()), 1_000);
         assertEquals(ClusterNode.State.ACTIVE, a.state(A));
         assertEquals(ClusterNode.State.ACTIVE, a.state(B));
+    }
+
+    @Test
+    void aClientLearnsOfANewWorkerWithoutWaitingForGossip() {
+        Driver b = first();
+        NodeId name = new NodeId("client");
+        Driver client = new Driver(
+                name,
+                1,
+                MembershipOptions.DEFAULT.withJoinJitterMillis(0),
+                new NodeFacts(Map.of(), List.of(), Map.of(), 0, 0, "", false));
+        client.on(new Event.Started(), 0);
+        client.on(new Event.Join(List.of(B)), 0);
+        b.on(new Event.Received(name, client.sent.remove()), 0);
+        client.on(new Event.Received(B, b.sent.remove()), 0);
+        b.receivers.clear();
+
+        b.on(new Event.Received(A, joining(1, 0).sent.remove()), 0);
+
+        assertEquals(name, b.receivers.getFirst());
+        client.on(new Event.Received(B, b.sent.remove()), 0);
+        assertEquals(ClusterNode.State.JOINING, client.state(A));
     }
 
     @Test
