@@ -166,6 +166,23 @@ class RememberTest {
     }
 
     @Test
+    void aLargeResultIsReadWithoutTheRestOfItsPieceAndIsCheckedAgain() throws IOException {
+        assertEquals(2, startsFor(100_001, 100_002));
+        assertEquals(0, startsFor(100_001, 100_002));
+        try (Stream<Path> pieces = Files.list(folder.resolve(FORMAT))) {
+            for (Path each : pieces.toList()) {
+                byte[] bytes = Files.readAllBytes(each);
+                for (int i = 1_000; i + 1 < bytes.length; i += 1_000) {
+                    bytes[i] = bytes[i] == (byte) 100_002 && bytes[i + 1] == bytes[i] ? 0 : bytes[i];
+                }
+                Files.write(each, bytes);
+            }
+        }
+        assertEquals(0, startsFor(100_001));
+        assertEquals(1, startsFor(100_002));
+    }
+
+    @Test
     void aResultIsStoredAlthoughNobodyReadsItOrClosesTheScope() throws InterruptedException {
         try (JoinScope<Void> open = newRun();
                 CheckpointStore store = FileCheckpointStore.open(folder)) {

@@ -5,7 +5,9 @@ import dev.hypha.checkpoint.spi.SealedPiece;
 import dev.hypha.checkpoint.spi.SealedStore;
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.StoreFiles;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
@@ -177,6 +179,27 @@ public final class FileCheckpointStore extends SealedStore {
             read(key).ifPresent(stored -> found.put(key, stored));
         }
         return found;
+    }
+
+    /// Loads some bytes of a piece, without reading the others. Unlike [#load], it cannot notice that they are damaged.
+    ///
+    /// @param key its name
+    /// @param position of the first byte, in what [#load] returns
+    /// @param length the number of bytes
+    /// @return empty if there is no such piece, or it ends before them
+    public Optional<byte[]> loadUnchecked(CheckpointKey key, int position, int length) {
+        // Not a channel, which the interrupt of a cancelled caller would close.
+        try (RandomAccessFile file = new RandomAccessFile(file(key).toFile(), "r")) {
+            byte[] bytes = new byte[length];
+            file.seek(position);
+            file.readFully(bytes);
+            return Optional.of(bytes);
+        } catch (IOException e) {
+            if (e instanceof EOFException || Files.notExists(file(key))) {
+                return Optional.empty();
+            }
+            throw failed("cannot load " + key, e);
+        }
     }
 
     private Optional<ByteBuffer> read(CheckpointKey key) {

@@ -2,7 +2,6 @@ package dev.hypha.core.internal.remember;
 
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointKey;
-import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.FileCheckpointStore;
 import dev.hypha.spi.internal.NodeLog;
 import java.nio.ByteBuffer;
@@ -16,19 +15,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// The results that a folder had when a scope last opened it. Each piece is read once for all scopes, and large results
-/// stay on the disk until they are needed. Thread safe.
+/// The results that a folder had when a scope last opened it. Each piece is read once for all scopes. Large results
+/// stay
+/// on the disk, and only their own bytes are read again when they are needed. Thread safe.
 final class EarlierResults {
     private static final Logger LOG = NodeLog.of(EarlierResults.class);
     private static final int SMALL_BYTES = 256;
 
-    /// Up to this size, reading a whole piece for one result wastes most of it. So these stay in memory while they fit.
+    /// Up to this size, opening a file takes longer than reading the result. So these stay in memory while they fit.
     private static final int MEDIUM_BYTES = 64 << 10;
 
-    private final CheckpointStore store;
+    private final FileCheckpointStore store;
     private final Path folder;
     private final StoredFingerprints fingerprints;
     private final Map<CallKey, Stored> newest = new HashMap<>();
@@ -42,20 +43,19 @@ final class EarlierResults {
     /// When the lists of pieces last changed. As long as only this object changes them, they need no new listing.
     private List<Long> changeTimes = List.of();
 
-    /// Most programs ask in about the order in which its results were stored.
-    private Map<ResultKey, byte[]> lastPiece = Map.of();
-
     private long roomBytes = Runtime.getRuntime().maxMemory() / 16;
     private volatile boolean hasFirstFormat;
 
-    /// @param bytes null if they are only in the piece
     /// @param older another result of the same call
+    record Stored(ResultKey key, Content content, @Nullable Stored older) {}
+
+    sealed interface Content {}
+
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Stored(
-            ResultKey key,
-            CheckpointKey piece,
-            byte @Nullable [] bytes,
-            @Nullable Stored older) {}
+    private record InMemory(byte[] bytes) implements Content {}
+
+    /// @param checksum of the bytes when the store checked their piece
+    private record InPiece(CheckpointKey piece, int position, int length, int checksum) implements Content {}
 
     /// Creates the folder, or reads it. Its store keeps no file open, and so needs no closing.
     EarlierResults(Path folder) {
@@ -97,15 +97,31 @@ final class EarlierResults {
     }
 
     private void index(CheckpointKey piece) {
-        read(piece).forEach((key, result) -> {
-            boolean fits = result.length <= Math.clamp(roomBytes, SMALL_BYTES, MEDIUM_BYTES);
-            roomBytes -= fits ? result.length : 0;
-            newest.compute(key.call(), (_, older) -> new Stored(key, piece, fits ? result : null, older));
-        });
+        for (ResultPiece.Entry each : read(piece)) {
+            Content content = contentOf(each, piece);
+            newest.compute(each.key().call(), (_, older) -> new Stored(each.key(), content, older));
+        }
         pieces.add(piece);
         if (piece.scope().equals(ResultPiece.FIRST_SCOPE)) {
             hasFirstFormat = true;
         }
+    }
+
+    private Content contentOf(ResultPiece.Entry result, CheckpointKey piece) {
+        int length = result.bytes().remaining();
+        if (length > Math.clamp(roomBytes, SMALL_BYTES, MEDIUM_BYTES)) {
+            return new InPiece(piece, result.position(), length, checksumOf(result.bytes()));
+        }
+        roomBytes -= length;
+        byte[] bytes = new byte[length];
+        result.bytes().get(bytes);
+        return new InMemory(bytes);
+    }
+
+    private static int checksumOf(ByteBuffer bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        return (int) crc.getValue();
     }
 
     /// Stores a piece, which the next scope will read.
@@ -131,21 +147,26 @@ final class EarlierResults {
         return all;
     }
 
-    synchronized Optional<byte[]> bytesOf(Stored result) {
-        if (result.bytes != null) {
-            return Optional.of(result.bytes);
-        }
-        if (!lastPiece.containsKey(result.key)) {
-            lastPiece = read(result.piece);
-        }
-        return Optional.ofNullable(lastPiece.get(result.key));
+    /// Empty if its piece has been deleted or damaged since it was read.
+    Optional<byte[]> bytesOf(Stored result) {
+        return switch (result.content) {
+            case InMemory(var bytes) -> Optional.of(bytes);
+            case InPiece(var piece, var position, var length, var checksum) -> {
+                Optional<byte[]> bytes = store.loadUnchecked(piece, position, length)
+                        .filter(it -> checksumOf(ByteBuffer.wrap(it)) == checksum);
+                if (bytes.isEmpty()) {
+                    var _ = read(piece); // reports a damaged piece, and deletes it
+                }
+                yield bytes;
+            }
+        };
     }
 
-    private Map<ResultKey, byte[]> read(CheckpointKey piece) {
+    private List<ResultPiece.Entry> read(CheckpointKey piece) {
         try {
             return store.load(piece)
                     .map(bytes -> ResultPiece.read(piece.scope(), bytes))
-                    .orElse(Map.of());
+                    .orElse(List.of());
         } catch (CheckpointException e) {
             if (e.kind() != CheckpointException.Kind.CORRUPT) {
                 throw e;
@@ -153,7 +174,7 @@ final class EarlierResults {
             LOG.warn(
                     "HYP-CKPT-008 the remembered results {} in {} are damaged, so their calls run again", piece, store);
             store.delete(List.of(piece));
-            return Map.of();
+            return List.of();
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.hypha.core.internal.remember;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /// The format of a piece in the store: for each result, the 16 bytes of its [CallKey], the 8 of its fingerprint,
@@ -30,15 +30,20 @@ final class ResultPiece {
         return piece.flip();
     }
 
-    static Map<ResultKey, byte[]> read(String scope, ByteBuffer piece) {
-        Map<ResultKey, byte[]> results = new HashMap<>();
-        piece.order(ByteOrder.BIG_ENDIAN);
+    /// One result in a piece.
+    ///
+    /// @param position of its bytes in the piece
+    record Entry(ResultKey key, int position, ByteBuffer bytes) {}
+
+    static List<Entry> read(String scope, ByteBuffer content) {
+        List<Entry> results = new ArrayList<>();
+        ByteBuffer piece = content.slice();
         while (piece.hasRemaining()) {
             CallKey call = new CallKey(piece.getLong(), piece.getLong());
             ResultKey key = new ResultKey(call, scope.equals(FIRST_SCOPE) ? ResultKey.UNRECORDED : piece.getLong());
-            byte[] result = new byte[piece.getInt()];
-            piece.get(result);
-            results.put(key, result);
+            int length = piece.getInt();
+            results.add(new Entry(key, piece.position(), piece.slice(piece.position(), length)));
+            piece.position(piece.position() + length);
         }
         return results;
     }
