@@ -210,4 +210,58 @@ final class InlineValuesTest {
         in.buffer().rewind();
         assertEquals(call.arguments(), InlineValues.tryReadArguments(call.function(), codec, in));
     }
+
+    @Test
+    void aDescriptorThatDoesNotShowItsTypesIsNotReadyForAnyValue() {
+        ForyCodec codec = TestNodes.newCodec();
+        Call<?> call = InlineValuesTestCalls.echo(new Item("tea"));
+        FunctionDescriptor<Object, Object> opaque = Forwarding.to(call.function());
+        WireWriter out = new WireWriter(codec, ByteBuffer.allocate(16));
+        opaque.writeArguments(call.arguments(), out);
+        WireReader in = new WireReader(codec, out.buffer().flip());
+
+        assertFalse(InlineValues.writesArguments(opaque, codec));
+        assertFalse(InlineValues.writesResult(opaque, codec));
+        assertFalse(InlineValues.readsResult(opaque, codec, in));
+        assertNull(InlineValues.tryReadArguments(opaque, codec, in));
+    }
+
+    private static final class Forwarding<A, R> extends FunctionDescriptor<A, R> {
+        private final FunctionDescriptor<A, R> target;
+
+        Forwarding(FunctionDescriptor<A, R> target) {
+            super(target.id(), target.name(), target.signature(), target.traits());
+            this.target = target;
+        }
+
+        @SuppressWarnings("unchecked") // it gets only the values of that function
+        static FunctionDescriptor<Object, Object> to(FunctionDescriptor<?, ?> target) {
+            return new Forwarding<>((FunctionDescriptor<Object, Object>) target);
+        }
+
+        @Override
+        public Object invoke(A arguments, Object receiver) throws Throwable {
+            return target.invoke(arguments, receiver);
+        }
+
+        @Override
+        public void writeArguments(A arguments, WireWriter out) {
+            target.writeArguments(arguments, out);
+        }
+
+        @Override
+        public A readArguments(WireReader in) {
+            return target.readArguments(in);
+        }
+
+        @Override
+        public void writeResult(R result, WireWriter out) {
+            target.writeResult(result, out);
+        }
+
+        @Override
+        public R readResult(WireReader in) {
+            return target.readResult(in);
+        }
+    }
 }

@@ -35,7 +35,7 @@ public final class InlineValues {
             try {
                 return Signature.of(descriptor);
             } catch (LinkageError | TypeNotPresentException e) {
-                return Signature.NONE; // a missing class only matters once there is such a value
+                return Signature.UNKNOWN; // a missing class only matters once there is such a value
             }
         }
     };
@@ -43,14 +43,16 @@ public final class InlineValues {
     private InlineValues() {}
 
     /// The types that a function passes to the codec. Its generated code encodes the others itself.
-    private record Signature(List<Type> arguments, @Nullable Type result) {
-        static final Signature NONE = new Signature(List.of(), null);
+    ///
+    /// @param isKnown false if the descriptor does not show them, so that any of its values may need the codec
+    private record Signature(List<Type> arguments, @Nullable Type result, boolean isKnown) {
+        static final Signature UNKNOWN = new Signature(List.of(), null, false);
 
         static Signature of(Class<?> descriptor) {
             if (!(descriptor.getGenericSuperclass() instanceof ParameterizedType base
                     && BASES.contains(base.getRawType())
                     && base.getActualTypeArguments()[0] instanceof Class<?> parameters)) {
-                return NONE;
+                return UNKNOWN;
             }
             List<Type> arguments = new ArrayList<>();
             if (parameters.isRecord()) {
@@ -61,7 +63,7 @@ public final class InlineValues {
                 }
             }
             Type result = base.getActualTypeArguments()[1];
-            return new Signature(List.copyOf(arguments), needsCodec(result) ? result : null);
+            return new Signature(List.copyOf(arguments), needsCodec(result) ? result : null, true);
         }
 
         private static boolean needsCodec(Type type) {
@@ -96,13 +98,14 @@ public final class InlineValues {
         if (!function.traits().argumentsPlain() || !function.traits().argumentsImmutable()) {
             return false;
         }
-        List<Type> types = SIGNATURES.get(function.getClass()).arguments();
+        Signature signature = SIGNATURES.get(function.getClass());
+        List<Type> types = signature.arguments();
         for (int i = 0; i < types.size(); i++) {
             if (!codec.isReadyToWrite(types.get(i))) {
                 return false;
             }
         }
-        return true;
+        return signature.isKnown();
     }
 
     /// Whether the result can be encoded as late as its frame is written.
@@ -110,8 +113,9 @@ public final class InlineValues {
         if (!function.traits().resultPlain() || !function.traits().resultImmutable()) {
             return false;
         }
-        @Nullable Type type = SIGNATURES.get(function.getClass()).result();
-        return type == null || codec.isReadyToWrite(type);
+        Signature signature = SIGNATURES.get(function.getClass());
+        @Nullable Type type = signature.result();
+        return type == null ? signature.isKnown() : codec.isReadyToWrite(type);
     }
 
     /// Whether the event loop may decode this result.
@@ -119,8 +123,9 @@ public final class InlineValues {
         if (!function.traits().resultPlain()) {
             return false;
         }
-        @Nullable Type type = SIGNATURES.get(function.getClass()).result();
-        return type == null || codec.isReadyToRead(type, in);
+        Signature signature = SIGNATURES.get(function.getClass());
+        @Nullable Type type = signature.result();
+        return type == null ? signature.isKnown() : codec.isReadyToRead(type, in);
     }
 
     /// Decodes arguments if the event loop may.
@@ -131,8 +136,9 @@ public final class InlineValues {
         if (!function.traits().argumentsPlain()) {
             return null;
         }
-        List<Type> types = SIGNATURES.get(function.getClass()).arguments();
-        if (types.isEmpty()) {
+        Signature signature = SIGNATURES.get(function.getClass());
+        List<Type> types = signature.arguments();
+        if (types.isEmpty() && signature.isKnown()) {
             return function.readArguments(in);
         }
         int start = in.buffer().position();
