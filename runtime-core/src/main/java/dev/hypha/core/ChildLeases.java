@@ -1,5 +1,7 @@
 package dev.hypha.core;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import dev.hypha.Failure;
 import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.bridge.MissingChild;
@@ -147,6 +149,13 @@ final class ChildLeases implements ChildGate<Execution> {
         @Override
         public Set<Integer> heldUnits(String resource) {
             return units.heldOutsideChildren(call, resource);
+        }
+
+        @Override
+        public boolean isImpatient() {
+            long deadline = call.deadlineNanos();
+            return call.demands().rejecting()
+                    || (deadline != 0 && deadline - System.nanoTime() < MILLISECONDS.toNanos(call.ageMillis()));
         }
 
         @Override

@@ -226,7 +226,7 @@ class ChildrenTest {
     @Test
     void aConstructorThatThrowsIsNamedAndStartsBackOff() throws Exception {
         Path broken = Files.createFile(folder.resolve("broken"));
-        try (Nodes nodes = Nodes.start(folder)) {
+        try (Nodes nodes = Nodes.start(1, folder, "processes.retry-time=1s", new ClusterSetup.None())) {
             for (JoinHandle<Long> each : nodes.spawnAll(100, _ -> MODEL)) {
                 assertHas(
                         assertInstanceOf(Failure.Threw.class, Nodes.failureOf(each))
@@ -243,6 +243,20 @@ class ChildrenTest {
                     Nodes.failureOf(nodes.spawn(ChildrenTest_MisspeltCalls.run())),
                     "before it was ready",
                     "NoSuchOption");
+        }
+    }
+
+    @Test
+    void callsWaitForALaterStartUnlessTheyWouldTimeOut() throws Exception {
+        Path broken = Files.createFile(folder.resolve("broken"));
+        try (Nodes nodes = Nodes.start(1, folder, "processes.retry-time=5m", new ClusterSetup.None())) {
+            List<JoinHandle<Long>> calls = nodes.spawnAll(300, _ -> MODEL);
+            Await.until(() -> nodes.ended("start_failed") >= 3);
+            Await.until(() -> Nodes.failureOf(nodes.spawn(MODEL.within(Duration.ofMillis(600))))
+                    .message()
+                    .contains("no weights"));
+            Files.delete(broken);
+            assertEquals(300, Nodes.joinAll(calls).size());
         }
     }
 

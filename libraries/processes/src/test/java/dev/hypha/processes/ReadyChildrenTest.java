@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,6 +81,28 @@ class ReadyChildrenTest {
         }
     }
 
+    /// Keeps a lock until it has closed, which takes a while.
+    @OwnProcess(memory = "256MB", calls = 3, javaOptions = Nodes.QUICK)
+    static final class Browser implements AutoCloseable {
+        private final FileLock profile;
+
+        Browser(Map<String, String> settings) throws IOException {
+            Path file = Path.of(settings.get("folder"), "profile");
+            profile = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                    .tryLock();
+        }
+
+        @DistributedFunction(maxPerNode = 1)
+        boolean hasProfile() {
+            return profile != null;
+        }
+
+        @Override
+        public void close() {
+            LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
+        }
+    }
+
     static final class Parent {
         @DistributedFunction
         static void run(String notes) throws Exception {
@@ -89,7 +112,7 @@ class ReadyChildrenTest {
     }
 
     private Nodes withHosts(String... hosts) {
-        return Nodes.start(hosts.length, folder, "", (name, node) -> {
+        return Nodes.start(hosts.length, folder, "processes.retry-time=0s", (name, node) -> {
             if (name.startsWith("node-")) {
                 node.setting("host", hosts[Integer.parseInt(name.substring("node-".length())) - 1]);
             }
@@ -142,6 +165,15 @@ class ReadyChildrenTest {
                     == 1);
             Files.createFile(folder.resolve("loaded"));
             assertEquals(scope.next().orThrow(), scope.next().orThrow());
+        }
+    }
+
+    @Test
+    void aChildCountsForMaxPerNodeUntilItHasEnded() throws Exception {
+        try (Nodes nodes = Nodes.start(folder)) {
+            assertEquals(
+                    List.of(true, true, true, true),
+                    Nodes.joinAll(nodes.spawnAll(4, _ -> ReadyChildrenTest_BrowserCalls.hasProfile())));
         }
     }
 

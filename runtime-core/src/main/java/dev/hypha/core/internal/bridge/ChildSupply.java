@@ -24,6 +24,9 @@ public interface ChildSupply {
         /// The units of a resource that other calls hold, and not by a child that keeps them.
         Set<Integer> heldUnits(String resource);
 
+        /// Whether the call has waited for half of its time, or does not want to wait at all.
+        boolean isImpatient();
+
         /// The result may be kept, and may take long.
         Supplier<RelayedCall.Code> code();
 

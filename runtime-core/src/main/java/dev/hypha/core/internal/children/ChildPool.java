@@ -319,6 +319,11 @@ public final class ChildPool<C extends ChildProcess> implements AutoCloseable {
         return places.all().stream().anyMatch(each -> each.kind.equals(kind));
     }
 
+    /// How many children of some kinds may be starting, if no more than a number may exist while one of them ends.
+    public synchronized long roomBesideEnding(Predicate<ChildKind<C>> kinds, long most) {
+        return places.roomBesideEnding(kinds, most);
+    }
+
     /// The units of a resource that children keep.
     public synchronized Set<Integer> keptUnits(String resource) {
         return places.keptUnits(resource, _ -> true);

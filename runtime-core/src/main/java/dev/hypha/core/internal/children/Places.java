@@ -124,6 +124,16 @@ final class Places<C extends ChildProcess> {
         return starting + later;
     }
 
+    long roomBesideEnding(Predicate<ChildKind<C>> kinds, long most) {
+        int lent = 0;
+        int ending = 0;
+        for (Place<C> each : all) {
+            lent += each.state == State.LENT && kinds.test(each.kind) ? 1 : 0;
+            ending += each.state == State.ENDING && kinds.test(each.kind) ? 1 : 0;
+        }
+        return ending == 0 ? most : Math.max(0, most - lent - ending);
+    }
+
     Optional<Place<C>> addIfRoom(ChildKind<C> kind, Function<String, Set<Integer>> held) {
         if (!new Room(kind, 1, held).existsBeside(_ -> true)) {
             return Optional.empty();

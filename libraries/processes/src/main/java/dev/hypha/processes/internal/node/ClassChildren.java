@@ -3,6 +3,7 @@ package dev.hypha.processes.internal.node;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.bridge.RelayedCall;
+import dev.hypha.core.internal.children.ChildKind;
 import dev.hypha.processes.ProcessEndedException;
 import dev.hypha.processes.internal.link.Setup;
 import dev.hypha.spi.ProcessClass;
@@ -155,6 +156,10 @@ final class ClassChildren implements ClassRunner {
 
     @Override
     public void close() {
-        service.pool.endAll(kind -> kind instanceof SimilarChildren similar && equals(similar.family));
+        service.pool.endAll(this::includes);
+    }
+
+    boolean includes(ChildKind<FunctionProcess> kind) {
+        return kind instanceof SimilarChildren similar && equals(similar.family);
     }
 }

@@ -15,6 +15,7 @@ record ProcessSettings(
         Path folder,
         Duration idleTimeout,
         Duration startTimeout,
+        Duration retryTime,
         Duration closeTimeout,
         NodeInfo node) {
     /// Stands in for the key in a `LocalRuntime`, which has no configuration.
@@ -33,6 +34,7 @@ record ProcessSettings(
                         .getOrDefault(ProcessesLibrary.FOLDER.text(), System.getProperty("java.io.tmpdir"))),
                 Durations.parse(values.apply(ProcessesLibrary.IDLE_TIMEOUT)),
                 Durations.parse(values.apply(ProcessesLibrary.START_TIMEOUT)),
+                Durations.parse(values.apply(ProcessesLibrary.RETRY_TIME)),
                 Durations.parse(values.apply(ProcessesLibrary.CLOSE_TIMEOUT)),
                 self);
     }

@@ -30,6 +30,11 @@ public final class ProcessesLibrary implements Library {
             "processes.idle-timeout", Kind.DURATION, "5m", "How long a child JVM without calls is kept.");
     static final DeclaredKey START_TIMEOUT = new DeclaredKey(
             "processes.start-timeout", Kind.DURATION, "10m", "How long a child JVM and its constructor may take.");
+    static final DeclaredKey RETRY_TIME = new DeclaredKey(
+            "processes.retry-time",
+            Kind.DURATION,
+            "1m",
+            "How long calls wait while the starts of their child JVMs fail.");
     static final DeclaredKey CLOSE_TIMEOUT = new DeclaredKey(
             "processes.close-timeout",
             Kind.DURATION,
@@ -58,7 +63,7 @@ public final class ProcessesLibrary implements Library {
 
     @Override
     public List<DeclaredKey> keys() {
-        return List.of(ENABLED, FOLDER, IDLE_TIMEOUT, START_TIMEOUT, CLOSE_TIMEOUT);
+        return List.of(ENABLED, FOLDER, IDLE_TIMEOUT, START_TIMEOUT, RETRY_TIME, CLOSE_TIMEOUT);
     }
 
     @Override

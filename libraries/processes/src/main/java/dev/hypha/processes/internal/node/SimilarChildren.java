@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SimilarChildren implements ChildKind<FunctionProcess> {
     final ProcessService service;
     final ClassChildren family;
-    final FailedStarts failedStarts = new FailedStarts();
+    final FailedStarts failedStarts;
 
     private final ChildShape shape;
     private final List<KeptResource> keeps;
@@ -43,6 +43,7 @@ final class SimilarChildren implements ChildKind<FunctionProcess> {
     SimilarChildren(ClassChildren family, ChildShape shape) {
         this.family = family;
         this.service = family.service;
+        this.failedStarts = new FailedStarts(family.owner.name(), service.settings.retryTime());
         this.shape = shape;
         this.keeps = shape.kept().entrySet().stream()
                 .map(each -> new KeptResource(each.getKey(), each.getValue(), (int)
@@ -50,7 +51,8 @@ final class SimilarChildren implements ChildKind<FunctionProcess> {
                 .toList();
     }
 
-    /// While starts fail, calls wait for a child that works or may yet start. Without one, they are refused.
+    /// While starts fail, calls wait for a child that works or may yet start. They are refused when the node has
+    /// tried for long enough, or if they would otherwise time out without learning the cause.
     Optional<ChildSupply.Grant> lend(ChildSupply.Order order) {
         Optional<FunctionProcess> child = service.pool.lend(this, order::heldUnits);
         if (child.isPresent()) {
@@ -64,11 +66,28 @@ final class SimilarChildren implements ChildKind<FunctionProcess> {
         // In this order, because a child that worked ends the pause before it leaves the pool.
         return service.pool.has(this)
                 ? Optional.empty()
-                : failedStarts.causeOfPause().map(ChildSupply.Refusal::new);
+                : failedStarts
+                        .pause()
+                        .filter(it -> !it.isAwaited() || order.isImpatient())
+                        .map(it -> new ChildSupply.Refusal(it.cause()));
     }
 
     int prepare(ChildSupply.Order order, int wanted) {
-        return service.pool.prepare(this, failedStarts.allowed(wanted), order::heldUnits);
+        int allowed = failedStarts.allowed(wanted);
+        int now = (int) Math.min(allowed, startingMax(order));
+        return service.pool.prepare(this, now, order::heldUnits) + allowed - now;
+    }
+
+    /// A child that closes has no call, and so no place within `maxPerNode`. But it still has the port or the profile
+    /// for which that limit may stand.
+    private long startingMax(ChildSupply.Order order) {
+        long most = Long.MAX_VALUE;
+        for (var each : order.resources().entrySet()) {
+            if (NeedResources.isLimit(each.getKey())) {
+                most = Math.min(most, service.pool.roomBesideEnding(family::includes, each.getValue()));
+            }
+        }
+        return most;
     }
 
     @Override
