@@ -76,6 +76,20 @@ class Probe {
         }
     }
 
+    static Object[] leaked = {};
+
+    /// Fills the heap and keeps it full, like a loop that skips the inputs that fail.
+    @DistributedFunction
+    static void leak() {
+        while (true) {
+            try {
+                leaked = new Object[] {leaked, new byte[256]};
+            } catch (OutOfMemoryError e) {
+                // the next input
+            }
+        }
+    }
+
     static Object answer(ClusterRuntime runtime, String[] words) throws Exception {
         return switch (words[0]) {
             case "greet" -> everywhere(runtime, ProbeCalls.greet(words[1]));
@@ -86,6 +100,11 @@ class Probe {
             case "flood" -> runtime.spawn(ProbeCalls.flood(Integer.parseInt(words[1]))).join();
             case "count" -> runtime.spawn(ProbeCalls.count(words[1])).join();
             case "halt" -> runtime.spawn(ProbeCalls.halt(Integer.parseInt(words[1]))).outcome();
+            case "leak" -> runtime.spawn(ProbeCalls.leak()).outcome();
+            case "leak-here" -> {
+                leak();
+                yield "";
+            }
             case "fail" -> runtime.spawn(ProbeCalls.fail(Integer.parseInt(words[1]))).outcome().getClass();
             case "dial" -> dial(runtime, words[1]);
             case "hook" -> {

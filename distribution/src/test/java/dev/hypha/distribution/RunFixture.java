@@ -40,6 +40,9 @@ abstract class RunFixture {
     /// For the commands that start from now on.
     final Map<String, String> variables = new HashMap<>();
 
+    /// The option for the heap of the command and its program.
+    String heap = "-Xmx512m";
+
     /// The words before the commands that start from now on, which can put them on another machine.
     final List<String> prefix = new ArrayList<>();
 
@@ -80,7 +83,7 @@ abstract class RunFixture {
         ProcessBuilder builder = Programs.builder(List.of(join(command, prefix.toArray())));
         builder.environment().putAll(variables);
         builder.environment().put("XDG_CACHE_HOME", CACHE.toString());
-        builder.environment().put("JDK_JAVA_OPTIONS", "-Xmx512m " + CachedArchive.OPTIONS);
+        builder.environment().put("JDK_JAVA_OPTIONS", heap + " " + CachedArchive.OPTIONS);
         ChildJvm process = ChildJvm.start(builder.directory(folder.toFile()));
         started.push(process);
         return process;

@@ -91,6 +91,19 @@ class RunHereTest extends RunFixture {
         assertHas(finish(probe), "[worker-1] printed again");
     }
 
+    @Test
+    void aWorkerAndAProgramWhoseHeapsStayFullEndWithThatReason() throws Exception {
+        heap = "-Xmx96m";
+        ChildJvm probe = hypha("run", "--workers", 1, "-J-Xmx48m", PROBE);
+
+        assertHas(ask(probe, "leak"), "Lost");
+        probe.await("[worker-1] HYP-RUN-009 the worker ends, as its heap");
+        probe.await("worker-1: the worker is lost (its heap stayed full)");
+
+        tell(probe, "leak-here");
+        assertHas(probe.endsWith(4), "HYP-RUN-009 the program ends, as its heap", "in a scope");
+    }
+
     private static String nodesInConsole(ChildJvm run) throws Exception {
         URI nodes = URI.create(run.awaitGroup("the console is at (\\S+)#") + "api/v1/nodes");
         HttpRequest request = HttpRequest.newBuilder(nodes)

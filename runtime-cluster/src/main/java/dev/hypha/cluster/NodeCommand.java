@@ -3,6 +3,7 @@ package dev.hypha.cluster;
 import dev.hypha.DrainReport;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.core.Observation;
+import dev.hypha.core.internal.bridge.FullHeapExit;
 import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.spi.internal.Durations;
@@ -194,7 +195,9 @@ public final class NodeCommand implements Callable<Integer> {
         }
         drainAtEnd(runtime, configured.options().drainTimeout());
         ErrorGuard.whenFatal(this::giveUp);
-        new ThrashingExit(ThrashingExit.PERIOD).start();
+        new FullHeapExit("the node", "raise -Xmx, or declare the memory that calls need", BROKEN)
+                .alsoWhenSlow()
+                .start();
         noteUnsetSections(configured);
         warnIfOpenToOtherUsers(runtime, configured);
         sayReady(runtime);

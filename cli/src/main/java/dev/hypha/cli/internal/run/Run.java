@@ -16,6 +16,7 @@ import dev.hypha.cli.internal.run.workers.Workers;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.Console;
 import dev.hypha.console.Tokens;
+import dev.hypha.core.internal.bridge.FullHeapExit;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.internal.JvmDefaults;
@@ -34,6 +35,12 @@ import org.jspecify.annotations.Nullable;
 
 /// One run: starts the workers, runs the program, and cleans up when the JVM ends.
 final class Run extends Launcher {
+    /// The exit code if the program's heap stays full.
+    private static final int FULL_HEAP = 4;
+
+    private static final String FULL_HEAP_REMEDY =
+            "spawn many calls in a scope, which holds only some at a time, or set JDK_JAVA_OPTIONS=-Xmx...";
+
     private final RunDescription description;
 
     private final Program program;
@@ -71,6 +78,7 @@ final class Run extends Launcher {
             serveConsole();
         }
         Launcher.install(this);
+        new FullHeapExit("the program", FULL_HEAP_REMEDY, FULL_HEAP).start();
         summary.begin();
         hasReturned = main.run(arguments);
         return hasReturned ? 0 : 1;

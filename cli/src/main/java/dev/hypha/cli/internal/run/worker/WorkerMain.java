@@ -11,6 +11,7 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.core.TaskInfo;
 import dev.hypha.core.internal.bridge.FileCarrier;
+import dev.hypha.core.internal.bridge.FullHeapExit;
 import dev.hypha.core.internal.callee.TaskFolder;
 import dev.hypha.processes.internal.node.ProcessService;
 import dev.hypha.spi.NeedResources;
@@ -63,6 +64,9 @@ public final class WorkerMain {
 
     /// The exit code after silence.
     public static final int DESERTED = 75;
+
+    /// The exit code when its heap stays full.
+    public static final int FULL_HEAP = 76;
 
     /// How long detached calls may go on after [#FINISH].
     private static final Duration FINISH_MAX = Duration.ofSeconds(10);
@@ -173,6 +177,8 @@ public final class WorkerMain {
             node = Optional.of(started);
             processes = Optional.of(ProcessService.of(started));
             ErrorGuard.whenFatal((_, _) -> end(1));
+            new FullHeapExit("the worker", "give it more with -J-Xmx, or declare the memory that calls need", FULL_HEAP)
+                    .start();
             output.println(READY + ((Endpoint.Tcp) started.endpoint().orElseThrow()).port());
             deleteFilesOfKilledWorkers();
         } catch (IOException | RuntimeException | Error e) {

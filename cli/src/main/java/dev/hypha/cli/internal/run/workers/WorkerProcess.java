@@ -41,6 +41,7 @@ abstract sealed class WorkerProcess permits PipedWorker, KeptWorker {
     static String causeOf(int exitCode) {
         return switch (exitCode) {
             case WorkerMain.DESERTED -> "the program was suspended or cut off for too long";
+            case WorkerMain.FULL_HEAP -> "its heap stayed full";
             case TERMINATED -> "exit code " + exitCode + ": SIGTERM, as at an eviction, a time limit or a shutdown";
             case KILLED -> "exit code " + exitCode + ": SIGKILL, as when it takes more than its --memory";
             default -> "exit code " + exitCode;

@@ -1,0 +1,85 @@
+package dev.hypha.core.internal.bridge;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// A process whose heap stays full ends, and says why.
+@Timeout(120)
+class FullHeapExitTest {
+    private static FullHeapExit exit() {
+        return new FullHeapExit("the test", "raise -Xmx", 4, Duration.ofMillis(200));
+    }
+
+    /// Collects a heap of many live objects again and again, without any error.
+    static final class Collecting {
+        private Collecting() {}
+
+        public static void main(String[] arguments) {
+            exit().alsoWhenSlow().start();
+            List<int[]> live = new ArrayList<>();
+            while (live.add(new int[1])) {
+                if (live.size() > 2_000_000) {
+                    System.gc();
+                }
+            }
+        }
+    }
+
+    /// Fills the heap, and keeps it full.
+    static final class Leaking {
+        static Object[] kept = {};
+
+        private Leaking() {}
+
+        public static void main(String[] arguments) {
+            exit().start();
+            Await.until(() -> Thread.getAllStackTraces().keySet().stream()
+                    .anyMatch(
+                            each -> each.getName().endsWith("watch") && each.getState() == Thread.State.TIMED_WAITING));
+            while (true) {
+                try {
+                    kept = new Object[] {kept, new byte[256]};
+                } catch (OutOfMemoryError e) {
+                    // like a loop that skips bad inputs
+                }
+            }
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void oneThatOnlyCollectsEnds() throws Exception {
+        try (ChildJvm process =
+                JvmCommand.of(Collecting.class).options("-Xmx160m").start()) {
+            assertHas(process.endsWith(4), "HYP-RUN-009");
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void oneThatFindsNoMemoryEnds() throws Exception {
+        try (ChildJvm process = JvmCommand.of(Leaking.class).options("-Xmx24m").start()) {
+            assertHas(process.endsWith(4), "HYP-RUN-009 the test ends, as its heap of 2", "raise -Xmx");
+        }
+    }
+
+    @Test
+    void aPeriodWithWorkBeginsTheCountAgain() {
+        FullHeapExit exit = exit();
+        for (int paused : List.of(99, 99, 99, 99, 99, 80, 99, 99, 99, 99, 99)) {
+            assertFalse(exit.isTooSlow(paused, 100));
+        }
+        assertTrue(exit.isTooSlow(99, 100));
+    }
+}
