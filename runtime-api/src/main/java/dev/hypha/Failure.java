@@ -262,8 +262,8 @@ public sealed interface Failure {
         }
     }
 
-    /// Three nodes were lost, one after the other, while they ran the call. It is not tried again, because it may
-    /// be the cause.
+    /// Three nodes were lost, one after the other, while they ran the call, and it made no new checkpoint meanwhile.
+    /// It is not tried again, because it may be the cause.
     ///
     /// @param nodes the nodes that were lost, in order
     record Poisoned(List<NodeId> nodes) implements Failure {

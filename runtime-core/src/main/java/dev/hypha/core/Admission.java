@@ -34,6 +34,10 @@ final class Admission implements ExecutionHost.Admitter {
     /// Takes a call as far as it can go now.
     Entry admit(Execution execution) {
         if (!execution.key().isEmpty() && !keys.isFirst(execution)) {
+            if (execution.place().depth() > 0 && execution.state().waitsFor(Wait.KEY)) {
+                execution.profile().sharesOutcomes();
+                queue.advance();
+            }
             checkWaiting(execution);
             return Entry.TAKEN;
         }
@@ -232,11 +236,25 @@ final class Admission implements ExecutionHost.Admitter {
         synchronized (members) {
             lends = members.beginsToWait() && execution.state().release(CalleeState.SLOT) != 0;
         }
-        if (lends) {
+        if (!lends) {
+            return;
+        }
+        if (keepsTurn(execution)) {
+            queue.waitsForChildren(execution);
+        } else {
             Sampling.endsOwnWork(execution);
             queue.endTurn(execution);
-            queue.giveSlotBack();
         }
+        queue.giveSlotBack();
+    }
+
+    /// Whether a call that waits still counts for the limit of its function. Without children it waits for a call that
+    /// may be queued at any depth. A stored call may wait for days, and its children come from the store as roots.
+    private boolean keepsTurn(Execution waiting) {
+        return waiting.family().children().hasHadAny()
+                && waiting.place().isKnown()
+                && !waiting.queuedBy().equals(queue.store)
+                && waiting.profile().countsParents();
     }
 
     /// Takes the slot of a call back when the last of its threads has stopped waiting, even if this exceeds

@@ -2,7 +2,6 @@ package dev.hypha.core;
 
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
-import dev.hypha.core.internal.frames.CallKinds;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.IdRing;
@@ -80,7 +79,7 @@ final class Backlogs {
         // A call that waits for its key says nothing about others of its kind.
         waiting.stream()
                 .filter(each -> !each.state().waitsFor(Wait.KEY))
-                .collect(Collectors.groupingBy(Backlogs::kindOf))
+                .collect(Collectors.groupingBy(RemoteExecution::kind))
                 .forEach(this::hold);
         long returned = 0;
         for (RemoteExecution each : waiting) {
@@ -104,9 +103,5 @@ final class Backlogs {
 
     private static boolean waits(RemoteExecution call) {
         return !call.isStarted() && !call.hasEnded();
-    }
-
-    private static long kindOf(RemoteExecution call) {
-        return CallKinds.of(call.function().id(), call.priority(), call.demands(), call.isNested());
     }
 }

@@ -99,6 +99,10 @@ final class Children {
         return Optional.ofNullable(counts).map(it -> it.with(hasEnded ? List.of() : all(), attempt));
     }
 
+    synchronized boolean hasHadAny() {
+        return counts != null;
+    }
+
     synchronized boolean isEmpty() {
         return first == null;
     }

@@ -18,14 +18,24 @@ final class ClassLoading {
     /// So a stack that is read between two classes does not end it.
     private static final long LULL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private static final int COLD_CLASSES = 10;
+
     private final Map<FunctionProfile, Long> lastSeenNanos = new HashMap<>();
     private long loadedClasses;
+    private long lastColdNanos;
+    private boolean isCold;
 
     boolean includes(FunctionProfile function) {
         return lastSeenNanos.containsKey(function);
     }
 
+    /// Whether the JVM has just loaded many classes, on any thread.
+    boolean isCold() {
+        return isCold;
+    }
+
     void forgetOld(long now) {
+        isCold &= now - lastColdNanos <= LULL_NANOS;
         lastSeenNanos.values().removeIf(seen -> now - seen > LULL_NANOS);
     }
 
@@ -35,6 +45,10 @@ final class ClassLoading {
         loadedClasses = ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
         if (loadedClasses == before) {
             return;
+        }
+        if (loadedClasses - before >= COLD_CLASSES) {
+            isCold = true;
+            lastColdNanos = now;
         }
         for (FunctionProfile each : functions) {
             if (threads.apply(each).anyMatch(ClassLoading::loadsClass)) {

@@ -5,12 +5,12 @@ import dev.hypha.Explanation;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.caller.ChangeWaits;
 import dev.hypha.core.internal.caller.DrainedNodes;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.support.FunctionNames;
-import dev.hypha.core.internal.support.Once;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.placement.internal.Eligible;
 import dev.hypha.placement.internal.NodesView;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -37,7 +36,7 @@ final class Destinations {
     private final Supplier<List<Destination>> source;
     private final DrainedNodes drained = new DrainedNodes();
     private final Chooser chooser = new Chooser();
-    private final Set<Runnable> changeListeners = ConcurrentHashMap.newKeySet();
+    private final ChangeWaits waits;
     private volatile NodesView<Destination> view;
     private volatile @Nullable UnitView units;
 
@@ -47,6 +46,7 @@ final class Destinations {
         this.health = health;
         this.suspects = suspects;
         this.source = source;
+        this.waits = new ChangeWaits(node.timers());
         this.view = NodesView.none(function -> node.functions().get(function) != null);
     }
 
@@ -268,7 +268,7 @@ final class Destinations {
         return found == null ? null : found.link;
     }
 
-    /// The number of the present view, for [#whenChangedSince].
+    /// The number of the present view, for [#awaitChange].
     long viewNumber() {
         return current().number();
     }
@@ -343,28 +343,24 @@ final class Destinations {
 
     /// Lets the calls that wait for a node try again.
     void lookAgain() {
-        for (Runnable each : List.copyOf(changeListeners)) {
-            changeListeners.remove(each);
-            each.run();
+        waits.wakeAll();
+    }
+
+    /// Wakes a pending call when the nodes have changed since a view was read, or after a timeout.
+    void awaitChange(SpawnedCall<?> call, long seen, long timeoutNanos) {
+        waits.add(call, call::wake, timeoutNanos);
+        if (view.number() != seen || call.isDone()) {
+            waits.wake(call); // that happened before the call was in the line
         }
     }
 
-    /// Runs an action when the nodes have changed since a view was read, or after a timeout.
-    void whenChangedSince(long seen, Runnable action, long timeoutNanos) {
-        Runnable once = new Once(action);
-        whenChanged(once, timeoutNanos);
-        if (view.number() != seen) {
-            once.run(); // it changed before the action was registered
-        }
+    /// Forgets a call that has ended, if it waited.
+    void forget(SpawnedCall<?> call) {
+        waits.remove(call);
     }
 
     /// Runs an action at the next change of the nodes, or after a timeout.
     void whenChanged(Runnable action, long timeoutNanos) {
-        Runnable once = new Once(action);
-        changeListeners.add(once);
-        var unusedTimer = node.timers().afterNanos(timeoutNanos, () -> {
-            changeListeners.remove(once);
-            once.run();
-        });
+        waits.add(new Object(), action, timeoutNanos);
     }
 }

@@ -128,6 +128,9 @@ final class Dispatcher {
             call.fail(new Failure.NotStarted("the call that spawned it has ended"));
             return;
         }
+        if (parent != null) {
+            parent.profile().spawnsChild();
+        }
         TimeLimit limit = TimeLimit.of(options.timeout())
                 .orSooner(TimeLimit.until(parent == null ? 0 : parent.deadlineNanos()))
                 .orSooner(scope);
@@ -249,7 +252,7 @@ final class Dispatcher {
     }
 
     private void wakeAtChange(SpawnedCall<?> call, long view, long timeoutNanos) {
-        routing.destinations().whenChangedSince(view, () -> wake(call), timeoutNanos);
+        routing.destinations().awaitChange(call, view, timeoutNanos);
     }
 
     private void wakeAfter(SpawnedCall<?> call, long pauseNanos) {

@@ -32,6 +32,7 @@ import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Needs;
 import dev.hypha.core.internal.scheduling.QuickCalls;
 import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.core.internal.scheduling.Usage;
 import dev.hypha.core.internal.support.Fields;
 import dev.hypha.security.Identity;
@@ -170,8 +171,11 @@ abstract class Execution
         return null;
     }
 
-    /// Whose turns it shares in the queue.
+    /// Who has sent it to the queue.
     abstract Caller queuedBy();
+
+    /// Where it stands in its tree of calls.
+    abstract TreePlace place();
 
     /// The priority among the calls that wait on this node.
     abstract int priority();
@@ -396,7 +400,11 @@ abstract class Execution
     }
 
     final Ticket<Execution> newTicket() {
-        Ticket<Execution> made = new Ticket<>(this, profile(), queuedBy(), priority(), sequence(), needs());
+        Ticket<Execution> made = new Ticket<>(this, profile(), queuedBy(), place(), priority(), sequence(), needs());
+        @Nullable Execution parent = parentHere();
+        if (parent != null && parent.host.equals(host)) {
+            made.isChildOf(parent.ticket);
+        }
         if (deadlineNanos() != 0) {
             made.dueIn(deadlineNanos() - System.nanoTime());
         }

@@ -72,6 +72,7 @@ final class Executions {
         this.processors = new Processors(base, this, resources);
         this.local = new LocalExecutions(options.concurrency());
         this.queue = new NodeQueue(
+                base.hello().incarnation(),
                 new CallQueue.Capacity(
                         options.concurrency(),
                         options.queueLength(),

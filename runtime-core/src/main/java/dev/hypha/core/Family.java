@@ -4,6 +4,7 @@ import dev.hypha.Cancellation;
 import dev.hypha.core.internal.channels.ChannelEnd;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.core.internal.support.Timers;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ final class Family {
     private @Nullable List<Runnable> listeners;
     private @Nullable Set<ChannelEnd> channelEnds;
     private volatile @Nullable Callers callers;
+    private volatile @Nullable TreePlace placeOfChildren;
     private volatile @Nullable TaskLog log;
     private volatile @Nullable TaskLocks locks;
     private volatile @Nullable AttemptFiles files;
@@ -54,6 +56,16 @@ final class Family {
         if (known == null) {
             known = owner.callers();
             callers = known;
+        }
+        return known;
+    }
+
+    /// Kept here for the same reason.
+    TreePlace placeOfChildren(Execution owner) {
+        @Nullable TreePlace known = placeOfChildren;
+        if (known == null) {
+            known = owner.place().ofChildren();
+            placeOfChildren = known;
         }
         return known;
     }

@@ -37,16 +37,20 @@ final class FullHeap {
         List<Execution> running = new ArrayList<>();
         executions.forEachAdmitted(each -> {
             if ((each.isInFunction() || each.equals(failed))
-                    && !each.isBlocked()
+                    && (!each.isBlocked() || each.hasTurn())
                     && !each.profile().isBackground()) {
                 running.add(each);
             }
         });
+        Map<FunctionProfile, List<Execution>> functions =
+                running.stream().collect(Collectors.groupingBy(Execution::profile));
+        functions
+                .values()
+                .removeIf(calls -> calls.size() == 1 && calls.getFirst().isBlocked()); // a lone parent
+        running.removeIf(each -> !functions.containsKey(each.profile()));
         if (running.size() <= 1) {
             return; // fewer calls would not have helped
         }
-        Map<FunctionProfile, List<Execution>> functions =
-                running.stream().collect(Collectors.groupingBy(Execution::profile));
         functions
                 .values()
                 .forEach(calls -> calls.forEach(each -> {

@@ -29,7 +29,7 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
             extras().history().resumeAt(run.attempt());
         }
         run.checkpoint()
-                .ifPresent(bytes -> extras().checkpointed(Checkpoint.read(new WireReader(node().values(), bytes))));
+                .ifPresent(bytes -> extras().resumeFrom(Checkpoint.read(new WireReader(node().values(), bytes))));
     }
 
     @Override

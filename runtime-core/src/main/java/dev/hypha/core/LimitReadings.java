@@ -76,6 +76,16 @@ final class LimitReadings implements Readings {
     }
 
     @Override
+    public boolean isCold() {
+        return classLoading.isCold();
+    }
+
+    @Override
+    public boolean lacksCarriers() {
+        return JvmReadings.OF_THIS_JVM.scheduler().getQueuedVirtualThreadCount() > 0;
+    }
+
+    @Override
     public Programs programsOf(FunctionProfile function) {
         @Nullable Verdict verdict = verdicts.get(function);
         return verdict == null ? Programs.NONE : verdict.programs;

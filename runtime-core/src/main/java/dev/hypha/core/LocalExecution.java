@@ -16,6 +16,7 @@ import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.scheduling.Caller;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.WireWriter;
 import java.time.Duration;
@@ -118,6 +119,12 @@ final class LocalExecution extends Execution {
     Caller queuedBy() {
         NodeQueue queue = spawned.dispatcher.executions().queue();
         return spawned instanceof HostedCall ? queue.store : queue.own;
+    }
+
+    @Override
+    TreePlace place() {
+        @Nullable TreePlace inherited = spawned.place();
+        return inherited != null ? inherited : queuedBy().ofRoots;
     }
 
     /// Lets the call leave for another node, because it waits here.

@@ -39,8 +39,8 @@ final class NodeQueue implements ExecutionHost.Grants {
         FULL
     }
 
-    final Caller own = new Caller(this, Caller.Kind.OWN);
-    final Caller store = new Caller(this, Caller.Kind.STORE);
+    final Caller own;
+    final Caller store;
     final QueueEffects effects;
     final ChildLeases children;
 
@@ -54,10 +54,13 @@ final class NodeQueue implements ExecutionHost.Grants {
 
     /// @param afterChange runs under the lock, and is repeated if there was no memory
     NodeQueue(
+            long incarnation,
             CallQueue.Capacity capacity,
             QueueEffects effects,
             Readings readings,
             Consumer<CallQueue<Execution>> afterChange) {
+        this.own = new Caller(this, Caller.Kind.OWN, incarnation);
+        this.store = new Caller(this, Caller.Kind.STORE, ~incarnation); // takes turns with the node's program
         this.effects = effects;
         this.children = new ChildLeases(capacity.resources());
         this.queue = new CallQueue<>(capacity, effects, readings, this::isReady, children);
@@ -218,7 +221,24 @@ final class NodeQueue implements ExecutionHost.Grants {
 
     // ---- when it has begun. These need no memory, because its function may have filled the heap.
 
-    /// Passes the turn of a call on, because it waits for other calls or is abandoned.
+    /// Lets deeper calls pass a call that keeps its turn, because they may be the children that it waits for.
+    void waitsForChildren(Execution call) {
+        @Nullable Ticket<Execution> ticket = call.ticket;
+        if (ticket == null || !ticket.hasTurn()) {
+            return;
+        }
+        synchronized (this) {
+            try {
+                ticket.waitsForChildren();
+            } catch (OutOfMemoryError e) {
+                ticket.endTurn(System.nanoTime());
+            }
+            ErrorGuard.untilMemory(advancing);
+        }
+        perform();
+    }
+
+    /// Passes the turn of a call on, because it waits for calls that are not its own, or is abandoned.
     void endTurn(Execution call) {
         @Nullable Ticket<Execution> ticket = call.ticket;
         if (ticket != null && ticket.hasTurn()) {

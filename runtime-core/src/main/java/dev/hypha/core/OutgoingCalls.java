@@ -17,6 +17,7 @@ import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.SpawnFrame;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.core.internal.support.Fields;
 import dev.hypha.spi.WireException;
 import dev.hypha.transport.CloseReason;
@@ -170,7 +171,12 @@ final class OutgoingCalls {
                 call.call().function().id(),
                 call.priority(),
                 Demands.of(call.call().placement()),
-                !callersOf(call).isNone());
+                !callersOf(call).isNone(),
+                placeOf(call));
+    }
+
+    private @Nullable TreePlace placeOf(SpawnedCall<?> call) {
+        return link.knows(Features.TREES) ? call.place() : null;
     }
 
     // ---- called by the thread that has the right to write
@@ -207,7 +213,8 @@ final class OutgoingCalls {
                 link.knows(Features.TRACE_CONTEXT) ? spawned.trace() : null,
                 link.knows(Features.NAMES) ? call.name().orElse(null) : null,
                 link.knows(Features.LOG_CONTEXT) ? more.context().logEntries() : LogEntries.NONE,
-                more.checkpoint());
+                more.checkpoint(),
+                placeOf(spawned));
         if (arguments != null) {
             arguments.appendTo(out);
         } else {

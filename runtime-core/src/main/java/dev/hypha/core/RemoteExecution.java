@@ -12,6 +12,7 @@ import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.PooledThread;
 import dev.hypha.core.internal.code.InlineValues;
 import dev.hypha.core.internal.code.Unit;
+import dev.hypha.core.internal.frames.CallKinds;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.CheckpointFrame;
@@ -23,6 +24,7 @@ import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.core.internal.scheduling.Caller;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ProcessFunction;
@@ -280,6 +282,23 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     @Override
     Caller queuedBy() {
         return adopted ? session.owner().queue().own : session.consent.caller;
+    }
+
+    @Override
+    TreePlace place() {
+        @Nullable TreePlace sent = options.place();
+        if (sent != null) {
+            return sent;
+        }
+        TreePlace ofRoots = session.consent.caller.ofRoots;
+        return isNested() && !session.knows(Features.TREES)
+                ? new TreePlace(ofRoots.rootCaller(), TreePlace.UNKNOWN_DEPTH)
+                : ofRoots;
+    }
+
+    /// The id that a BACKLOG frame has for it.
+    long kind() {
+        return CallKinds.of(function.id(), priority(), demands, isNested(), options.place());
     }
 
     StartConsent.Belief belief() {

@@ -45,7 +45,8 @@ final class Sampling {
         }
     }
 
-    /// Called when the function has ended, or waits for other calls. From then on it does not count for its limit.
+    /// Called when the function has ended, or waits without keeping its turn. From then on it does not count for its
+    /// limit.
     static void endsOwnWork(Execution call) {
         call.uncountAsQuick();
         if (!call.hasTurn()

@@ -9,10 +9,14 @@ final class SpawnCheckpoints {
 
     /// Continues from the state that another task has saved, as if an earlier attempt of this call had saved it.
     static void resume(SpawnedCall<?> call, Object state) {
-        store(call, Checkpoint.of(call.call().function(), state, call.origin().values()));
+        Checkpoint checkpoint =
+                Checkpoint.of(call.call().function(), state, call.origin().values());
+        call.extras().resumeFrom(checkpoint);
+        store(call, checkpoint);
     }
 
     static void keep(SpawnedCall<?> call, Checkpoint checkpoint) {
+        call.extras().checkpointed(checkpoint);
         store(call, checkpoint);
         call.node().events().report(self -> new RuntimeEvent.CheckpointKept(self, call.id(), checkpoint.size()));
         if (call.isDone()) { // it ended meanwhile, so the sink must forget this one too
@@ -21,7 +25,6 @@ final class SpawnCheckpoints {
     }
 
     private static void store(SpawnedCall<?> call, Checkpoint checkpoint) {
-        call.extras().checkpointed(checkpoint);
         call.node().checkpointSink().keep(call.id(), call.call(), checkpoint.asBuffer());
     }
 

@@ -27,7 +27,7 @@ public record SpawnDetails(
     /// @param present the number of the current attempt, from 1
     /// @param max the maximum number of attempts; those that only moved from a draining node do not count
     /// @param moves how often the task moved
-    /// @param lostNodes the nodes that were lost with it
+    /// @param lostNodes the nodes that were lost with it since it last made progress by a checkpoint
     /// @param last how the last attempt ended that may have run
     public record Attempts(int present, int max, int moves, List<NodeId> lostNodes, Optional<String> last) {
         /// Copies the list.

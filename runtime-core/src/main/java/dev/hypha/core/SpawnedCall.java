@@ -22,6 +22,7 @@ import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.core.internal.inspection.SpawnObserver;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.core.internal.support.Fields;
 import dev.hypha.placement.internal.SpreadCounts;
 import dev.hypha.security.Identity;
@@ -84,11 +85,12 @@ sealed class SpawnedCall<R> extends ChildCall<R>
             entries = LogContext.capture(node().logContextKeys(), entries);
         }
         @Nullable Callers callers = from == null ? null : from.family().callers(from);
+        @Nullable TreePlace place = from == null ? null : from.family().placeOfChildren(from);
         int priority = from == null || call().hasPriority() ? 0 : from.priority();
-        if (from != null && detached) {
-            extras().spawnedIn(new SpawnContext(callers, from.id(), 0, entries));
+        if (from != null && place != null && detached) {
+            extras().spawnedIn(new SpawnContext(callers, from.id(), place.ofDetached(), 0, entries));
         } else if (priority != 0 || !entries.isEmpty()) {
-            extras().spawnedIn(new SpawnContext(null, null, priority, entries));
+            extras().spawnedIn(new SpawnContext(null, null, null, priority, entries));
         }
     }
 
@@ -317,6 +319,9 @@ sealed class SpawnedCall<R> extends ChildCall<R>
         }
         @Nullable SpawnExtras more = extras;
         if (more != null) {
+            if (more.waits().isPending()) {
+                dispatcher.routing().destinations().forget(this);
+            }
             dispatcher.pending().remove(this);
             leaveNode();
             more.leaveDomain();
@@ -508,6 +513,12 @@ sealed class SpawnedCall<R> extends ChildCall<R>
     @Nullable
     Execution parentExecution() {
         return parent;
+    }
+
+    /// Where it stands in its tree; null if this node's program has spawned it.
+    @Nullable
+    TreePlace place() {
+        return parent == null ? known().context().place() : parent.family().placeOfChildren(parent);
     }
 
     /// The priority of the call, or that of its parent if it has none of its own.

@@ -39,7 +39,10 @@ final class StartConsent {
         this.queue = queue;
         this.frames = new CallRanges(session.connection());
         this.takesConsentsBack = session.knows(Features.PROCESSORS);
-        this.caller = new Caller(this, takesConsentsBack ? Caller.Kind.PEER : Caller.Kind.OLDER_PEER);
+        this.caller = new Caller(
+                this,
+                takesConsentsBack ? Caller.Kind.PEER : Caller.Kind.OLDER_PEER,
+                session.connection().peer().hello().incarnation());
     }
 
     void reportQueued(RemoteExecution call, boolean isFull) {

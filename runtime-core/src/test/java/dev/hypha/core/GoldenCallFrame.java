@@ -29,6 +29,7 @@ import dev.hypha.core.internal.frames.SpawnFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.core.internal.frames.UnsentFrame;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TraceContext;
@@ -86,21 +87,34 @@ enum GoldenCallFrame {
     SPAWN_WITH_LOG_CONTEXT(
             data(out -> {
                 Call<Integer> call = TestFunctionsCalls.add(2, 3);
-                SpawnFrame.begin(out, 9, call, 26, 1, 0, false, 0, Callers.NONE, null, null, logEntries(), null);
+                SpawnFrame.begin(out, 9, call, 26, 1, 0, false, 0, Callers.NONE, null, null, logEntries(), null, null);
                 writeArguments(call, out);
             }),
             new Spawned(
                     idOfAdd(),
                     26,
                     new SpawnOptions(
-                            0, 1, 0, "", false, Demands.NONE, one(), null, null, logEntries(), null, null, 0))),
+                            0, 1, 0, "", false, Demands.NONE, one(), null, null, logEntries(), null, null, 0, null))),
     SPAWN_IN_UNIT(
             spawn(TestFunctionsCalls.add(2, 3).in("shop:2"), 1, false, 0),
             new Spawned(
                     idOfAdd(),
                     26,
                     new SpawnOptions(
-                            0, 1, 0, "", false, Demands.NONE, one(), null, null, LogEntries.NONE, null, "shop:2", 0))),
+                            0,
+                            1,
+                            0,
+                            "",
+                            false,
+                            Demands.NONE,
+                            one(),
+                            null,
+                            null,
+                            LogEntries.NONE,
+                            null,
+                            "shop:2",
+                            0,
+                            null))),
     SPAWN_WITH_TIME_LIMIT(
             spawn(TestFunctionsCalls.add(2, 3).timeLimit(Duration.ofSeconds(2)), 1, false, 0),
             new Spawned(
@@ -119,7 +133,33 @@ enum GoldenCallFrame {
                             LogEntries.NONE,
                             null,
                             null,
-                            2_000_000_000))),
+                            2_000_000_000,
+                            null))),
+    SPAWN_IN_TREE(
+            data(out -> {
+                Call<Integer> call = TestFunctionsCalls.add(2, 3);
+                SpawnFrame.begin(
+                        out, 9, call, 26, 1, 0, false, 0, Callers.NONE, null, null, LogEntries.NONE, null, place());
+                writeArguments(call, out);
+            }),
+            new Spawned(
+                    idOfAdd(),
+                    26,
+                    new SpawnOptions(
+                            0,
+                            1,
+                            0,
+                            "",
+                            false,
+                            Demands.NONE,
+                            one(),
+                            null,
+                            null,
+                            LogEntries.NONE,
+                            null,
+                            null,
+                            0,
+                            place()))),
     UNIT_OFFERED(new UnitFrame.Offered(new UnitOffer("shop:2", 3, "no room", Set.of(7L, 1L)))),
     UNIT_WITHDRAWN(new UnitFrame.Withdrawn("shop:1")),
     UNIT_COMPLETE(new UnitFrame.Complete()),
@@ -145,7 +185,7 @@ enum GoldenCallFrame {
             new ControlFrame(
                     FrameType.BACKLOG,
                     ControlFlags.BACKLOG_HOLDS,
-                    CallKinds.of(idOfAdd(), -3, Demands.of(demanding()), true)),
+                    CallKinds.of(idOfAdd(), -3, Demands.of(demanding()), true, null)),
             null),
     VOTE(new ControlFrame(FrameType.VOTE, ControlFlags.VOTE_AS_CALLEE | ControlFlags.VOTE_GRANTED, -2), null),
     GOAWAY(new ControlFrame(FrameType.GOAWAY, 0, 0), null),
@@ -213,6 +253,7 @@ enum GoldenCallFrame {
                     SPAWN_WITH_NAME,
                     SPAWN_WITH_LOG_CONTEXT,
                     SPAWN_IN_UNIT,
+                    SPAWN_IN_TREE,
                     SPAWN_WITH_TIME_LIMIT,
                     SPAWN_WITH_ALL_THERE_IS,
                     SPAWN_WITH_DEMANDS_AND_CHECKPOINT -> {
@@ -268,7 +309,8 @@ enum GoldenCallFrame {
                         LogEntries.NONE,
                         checkpoint,
                         null,
-                        0));
+                        0,
+                        null));
     }
 
     /// The same frame with a trace context.
@@ -294,7 +336,12 @@ enum GoldenCallFrame {
                         options.logEntries(),
                         options.checkpoint(),
                         null,
-                        0));
+                        0,
+                        null));
+    }
+
+    private static TreePlace place() {
+        return new TreePlace(0x0807060504030201L, 3);
     }
 
     private static LogEntries logEntries() {
@@ -325,6 +372,7 @@ enum GoldenCallFrame {
                     trace(),
                     null,
                     LogEntries.NONE,
+                    null,
                     null);
             writeArguments(call, out);
         });
@@ -346,7 +394,8 @@ enum GoldenCallFrame {
                     trace,
                     "orders-17.csv",
                     LogEntries.NONE,
-                    checkpoint);
+                    checkpoint,
+                    null);
             writeArguments(call, out);
         });
     }
@@ -425,7 +474,8 @@ enum GoldenCallFrame {
                     null,
                     null,
                     LogEntries.NONE,
-                    checkpoint);
+                    checkpoint,
+                    null);
             writeArguments(call, out);
         });
     }
@@ -433,7 +483,20 @@ enum GoldenCallFrame {
     private static OutgoingFrame nested(Call<Integer> call) {
         return data(out -> {
             SpawnFrame.begin(
-                    out, 9, call, 26, 1, call.options().priority(), false, 0, two(), null, null, LogEntries.NONE, null);
+                    out,
+                    9,
+                    call,
+                    26,
+                    1,
+                    call.options().priority(),
+                    false,
+                    0,
+                    two(),
+                    null,
+                    null,
+                    LogEntries.NONE,
+                    null,
+                    null);
             writeArguments(call, out);
         });
     }

@@ -71,7 +71,7 @@ class LongQueuesTest {
         Destinations destinations = node.parts().routing().destinations();
         AtomicInteger woken = new AtomicInteger();
         for (int i = 0; i < CALLS; i++) {
-            destinations.whenChangedSince(destinations.viewNumber(), woken::incrementAndGet, TimeUnit.HOURS.toNanos(1));
+            destinations.whenChanged(woken::incrementAndGet, TimeUnit.HOURS.toNanos(1));
         }
         destinations.changed();
         destinations.changed();

@@ -42,6 +42,7 @@ class SpawnNameTest {
                         null,
                         name,
                         LogEntries.NONE,
+                        null,
                         null);
             }
 

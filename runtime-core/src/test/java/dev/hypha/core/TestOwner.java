@@ -9,6 +9,7 @@ import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.scheduling.Caller;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.spi.FunctionDescriptor;
 import java.time.Duration;
 import java.util.Optional;
@@ -97,6 +98,11 @@ final class TestOwner extends Execution {
     @Override
     Progress progress() {
         return Progress.NONE;
+    }
+
+    @Override
+    TreePlace place() {
+        return new TreePlace(1, 0);
     }
 
     @Override

@@ -78,6 +78,9 @@ public final class Features {
     /// The callers of a SPAWN or a CHANNEL_OPEN may include owners for which only rules that deny count.
     public static final long LENIENT_OWNERS = 1 << 24;
 
+    /// A SPAWN frame may contain the place of a call in its tree.
+    public static final long TREES = 1 << 25;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -103,6 +106,7 @@ public final class Features {
             | STRANGERS
             | FILES
             | LENIENT_OWNERS
+            | TREES
             | GRAPH_FINGERPRINTS;
 
     private Features() {}

@@ -9,6 +9,7 @@ import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
+import dev.hypha.Outcome;
 import dev.hypha.RetryPolicy;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,47 @@ abstract class CheckpointsSuite extends ContractSuite {
         for (int i = 1; i <= STEPS; i++) {
             assertEquals(1, probe.count("step " + i), "step " + i);
         }
+    }
+
+    @Test
+    void lostNodesDoNotCountAgainstATaskThatMakesProgress() throws InterruptedException {
+        assertInstanceOf(Outcome.Success.class, afterFourLostNodes(true));
+    }
+
+    @Test
+    void theSameCheckpointAgainIsNoProgress() throws InterruptedException {
+        Outcome.Failed<?> outcome = assertInstanceOf(Outcome.Failed.class, afterFourLostNodes(false));
+        assertEquals(
+                3,
+                assertInstanceOf(Failure.Poisoned.class, outcome.failure())
+                        .nodes()
+                        .size());
+    }
+
+    private Outcome<Void> afterFourLostNodes(boolean makesProgress) throws InterruptedException {
+        ClusterFixture cluster = severalWorkers(FixtureSpec.of(5));
+        Probe probe = Probe.create();
+        JoinHandle<Void> handle = spawn(
+                cluster,
+                ContractFunctionsCalls.checkpointsAndWaits(probe.name(), makesProgress)
+                        .retrying(RetryPolicy.upTo(10)));
+        int size = 0;
+        for (int attempt = 1; attempt <= 4; attempt++) {
+            String mark = "attempt " + attempt;
+            probe.await(mark, 1);
+            int before = makesProgress ? size : 0;
+            probe.await("checkpoint", () -> kept(handle) > before);
+            size = kept(handle);
+            cluster.kill(cluster.workers().stream()
+                    .filter(each -> probe.count(mark + " on " + each) > 0)
+                    .findFirst()
+                    .orElseThrow());
+        }
+        if (makesProgress) {
+            probe.await("attempt 5", 1);
+        }
+        probe.open();
+        return handle.outcome();
     }
 
     @Test

@@ -286,6 +286,16 @@ final class ContractFunctions {
                 .join();
     }
 
+    /// Saves a checkpoint in each attempt, and waits for the test. Each is longer than the last if it makes progress.
+    @DistributedFunction(idempotent = true, checkpoint = String.class)
+    static void checkpointsAndWaits(String probe, boolean makesProgress) throws InterruptedException {
+        TaskContext context = TaskContext.current();
+        context.checkpoint("x".repeat(makesProgress ? context.attempt() : 1));
+        Probe.named(probe).mark("attempt " + context.attempt() + " on " + context.node());
+        Probe.named(probe).mark("attempt " + context.attempt());
+        Probe.named(probe).awaitOpen();
+    }
+
     /// Saves checkpoints with longer and longer texts in a tight loop, finally one of twice the length, then
     /// waits.
     @DistributedFunction(idempotent = true, checkpoint = String.class)

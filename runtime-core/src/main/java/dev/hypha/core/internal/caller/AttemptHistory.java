@@ -20,6 +20,9 @@ public final class AttemptHistory {
     private volatile List<NodeId> lostNodes = List.of();
     private volatile boolean isResent;
 
+    /// Set by the thread that receives a checkpoint.
+    private volatile boolean hasProgressed;
+
     /// Continues the count of a library that has stored the call.
     public void resumeAt(int storedAttempt) {
         attempt = storedAttempt;
@@ -79,9 +82,18 @@ public final class AttemptHistory {
         failedNodes = all;
     }
 
+    /// Notes that the current attempt has got further than the ones before it.
+    void progressed() {
+        hasProgressed = true;
+    }
+
+    /// Counts a lost node against the call, unless the call has made progress since the last one. Then it is not what
+    /// ends nodes, and the earlier ones do not count either.
     public void lostWith(NodeId lost) {
-        lostNodes =
-                Stream.concat(lostNodes.stream(), Stream.of(lost)).distinct().toList();
+        lostNodes = hasProgressed
+                ? List.of()
+                : Stream.concat(lostNodes.stream(), Stream.of(lost)).distinct().toList();
+        hasProgressed = false;
     }
 
     public List<NodeId> lostNodes() {

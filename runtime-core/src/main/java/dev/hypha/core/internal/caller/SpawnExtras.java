@@ -62,7 +62,8 @@ public final class SpawnExtras {
     }
 
     public void actFor(Callers callers) {
-        context = new SpawnContext(callers, context.detachedFrom(), context.priority(), context.logEntries());
+        context = new SpawnContext(
+                callers, context.detachedFrom(), context.place(), context.priority(), context.logEntries());
     }
 
     public SpawnContext context() {
@@ -192,7 +193,15 @@ public final class SpawnExtras {
         return progress;
     }
 
+    /// Sets the checkpoint from which the first attempt continues.
+    public void resumeFrom(Checkpoint stored) {
+        checkpoint = stored;
+    }
+
     public void checkpointed(Checkpoint latest) {
+        if (!latest.equals(checkpoint)) {
+            history.progressed();
+        }
         checkpoint = latest;
     }
 

@@ -2,6 +2,7 @@ package dev.hypha.core.internal.frames;
 
 import dev.hypha.Call;
 import dev.hypha.CallOptions;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.transport.FrameType;
@@ -26,7 +27,7 @@ public final class SpawnFrame {
     static final int LOG_CONTEXT = 1 << 4;
     static final int UNIT = 1 << 5;
     static final int TIME_LIMIT = 1 << 6;
-    static final int MORE_FLAGS = REJECTING | CALLERS | TRACE | NAME | LOG_CONTEXT | UNIT | TIME_LIMIT;
+    static final int TREE = 1 << 7;
 
     /// The longest name of a call, in characters.
     public static final int NAME_LENGTH_MAX = 256;
@@ -37,6 +38,7 @@ public final class SpawnFrame {
     ///
     /// @param trace the trace context, if there is one and the callee can read it
     /// @param name the name of the call, if it has one and the callee can read it
+    /// @param place its place in a tree, if it is no root of the sender's program and the callee can read it
     @SuppressWarnings("ReferenceEquality") // the default options are one object, which most calls use
     public static void begin(
             FrameWriter out,
@@ -51,14 +53,15 @@ public final class SpawnFrame {
             @Nullable TraceContext trace,
             @Nullable String name,
             LogEntries log,
-            @Nullable Checkpoint checkpoint) {
+            @Nullable Checkpoint checkpoint,
+            @Nullable TreePlace place) {
         CallOptions options = call.options();
         int flags = (deadlineNanos != 0 ? TIMEOUT : 0)
                 | (attempt > 1 ? ATTEMPT : 0)
                 | (priority != 0 ? PRIORITY : 0)
                 | (detached ? DETACHED : 0)
                 | (callers.isNone() && trace == null && name == null && log.isEmpty() ? 0 : DEMANDS)
-                | (call.unit().isEmpty() && call.timeLimit().isEmpty() ? 0 : DEMANDS)
+                | (call.unit().isEmpty() && call.timeLimit().isEmpty() && place == null ? 0 : DEMANDS)
                 | (checkpoint != null ? CHECKPOINT : 0);
         if (options != CallOptions.DEFAULT) {
             flags |= (options.idempotencyKey().isPresent() ? IDEMPOTENCY_KEY : 0)
@@ -83,7 +86,7 @@ public final class SpawnFrame {
             out.writeString(options.idempotencyKey().orElse(""));
         }
         if ((flags & DEMANDS) != 0) {
-            writeMore(out, call, callers, trace, name, log);
+            writeMore(out, call, callers, trace, name, log, place);
         }
         if (checkpoint != null) {
             checkpoint.writeCounted(out);
@@ -96,7 +99,8 @@ public final class SpawnFrame {
             Callers callers,
             @Nullable TraceContext trace,
             @Nullable String name,
-            LogEntries log) {
+            LogEntries log,
+            @Nullable TreePlace place) {
         Demands demands = Demands.of(call.placement());
         out.writeByte((byte) ((demands.rejecting() ? REJECTING : 0)
                 | (callers.isNone() ? 0 : CALLERS)
@@ -104,7 +108,8 @@ public final class SpawnFrame {
                 | (name == null ? 0 : NAME)
                 | (log.isEmpty() ? 0 : LOG_CONTEXT)
                 | (call.unit().isEmpty() ? 0 : UNIT)
-                | (call.timeLimit().isEmpty() ? 0 : TIME_LIMIT)));
+                | (call.timeLimit().isEmpty() ? 0 : TIME_LIMIT)
+                | (place == null ? 0 : TREE)));
         demands.write(out);
         if (!callers.isNone()) {
             CallersTable.write(callers, out);
@@ -123,6 +128,10 @@ public final class SpawnFrame {
         }
         if (call.timeLimit().isPresent()) {
             out.writeLong(TimeLimit.saturatedNanos(call.timeLimit().get()));
+        }
+        if (place != null) {
+            out.writeLong(place.rootCaller());
+            out.writeVarInt(place.depth());
         }
     }
 }

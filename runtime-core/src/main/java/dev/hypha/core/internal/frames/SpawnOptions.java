@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.frames;
 
 import dev.hypha.CallOptions;
+import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param checkpoint the checkpoint of an earlier attempt, if there is one
 /// @param unit the version of the unit in which the call runs; null for the class path
 /// @param timeLimitNanos how long the attempt may run, 0 if the caller sets no limit
+/// @param place where it stands in its tree; null for a root of the sender's program, and from an older node
 public record SpawnOptions(
         long timeoutNanos,
         int attempt,
@@ -35,12 +37,14 @@ public record SpawnOptions(
         LogEntries logEntries,
         @Nullable Checkpoint checkpoint,
         @Nullable String unit,
-        long timeLimitNanos) {
+        long timeLimitNanos,
+        @Nullable TreePlace place) {
     /// The options of a frame without flags.
     ///
     /// @param callers the identity at the other end of the connection
     public static SpawnOptions plain(Callers callers) {
-        return new SpawnOptions(0, 1, 0, "", false, Demands.NONE, callers, null, null, LogEntries.NONE, null, null, 0);
+        return new SpawnOptions(
+                0, 1, 0, "", false, Demands.NONE, callers, null, null, LogEntries.NONE, null, null, 0, null);
     }
 
     /// Reads the options that [SpawnFrame#begin] wrote after the number of the task.
@@ -62,11 +66,9 @@ public record SpawnOptions(
         LogEntries log = LogEntries.NONE;
         @Nullable String unit = null;
         long timeLimitNanos = 0;
+        @Nullable TreePlace place = null;
         if ((flags & SpawnFrame.DEMANDS) != 0) {
             int more = in.readByte();
-            if ((more & ~SpawnFrame.MORE_FLAGS) != 0) {
-                throw new WireException("HYP-WIRE-001 unknown flags of demands: " + more);
-            }
             demands = Demands.read(more, in);
             callers = (more & SpawnFrame.CALLERS) != 0 ? table.read(in) : callers;
             trace = (more & SpawnFrame.TRACE) != 0 ? Traces.read(in) : null;
@@ -74,6 +76,7 @@ public record SpawnOptions(
             log = (more & SpawnFrame.LOG_CONTEXT) != 0 ? LogEntries.read(in) : log;
             unit = (more & SpawnFrame.UNIT) != 0 ? UnitFrame.readVersion(in) : null;
             timeLimitNanos = (more & SpawnFrame.TIME_LIMIT) != 0 ? readTimeLimit(in) : 0;
+            place = (more & SpawnFrame.TREE) != 0 ? readPlace(in) : null;
         }
         @Nullable Checkpoint checkpoint = (flags & SpawnFrame.CHECKPOINT) != 0 ? Checkpoint.readCounted(in) : null;
         return new SpawnOptions(
@@ -89,7 +92,8 @@ public record SpawnOptions(
                 log,
                 checkpoint,
                 unit,
-                timeLimitNanos);
+                timeLimitNanos,
+                place);
     }
 
     /// These options for a frame that has waited on its way.
@@ -107,7 +111,8 @@ public record SpawnOptions(
                 logEntries,
                 checkpoint,
                 unit,
-                timeLimitNanos);
+                timeLimitNanos,
+                place);
     }
 
     /// Reads and checks a name. It must be one line, because names are shown in logs and tables, and the sender
@@ -121,6 +126,14 @@ public record SpawnOptions(
                     + " characters, was one of " + name.length());
         }
         return name;
+    }
+
+    private static TreePlace readPlace(WireReader in) {
+        TreePlace place = new TreePlace(in.readLong(), in.readVarInt());
+        if (place.depth() < 0) {
+            throw new WireException("HYP-WIRE-001 SPAWN with a depth of " + Integer.toUnsignedString(place.depth()));
+        }
+        return place;
     }
 
     private static long readTimeLimit(WireReader in) {

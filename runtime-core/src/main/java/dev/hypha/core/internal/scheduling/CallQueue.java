@@ -311,7 +311,7 @@ public final class CallQueue<C> {
     /// @param acceptsCalls whether the node is ready for the calls of others
     public void tick(Function<C, Activity> activities, boolean acceptsCalls, long now) {
         processors.sample(activities, now);
-        limits.adjust(now);
+        limits.adjust(lines.all(), now);
         for (Ticket<C> each : new ArrayList<>(granted)) {
             if (Consents.isOverdue(each, now)) {
                 lineUp(each, now);

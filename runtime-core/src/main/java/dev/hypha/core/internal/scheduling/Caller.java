@@ -2,7 +2,7 @@ package dev.hypha.core.internal.scheduling;
 
 import java.util.concurrent.TimeUnit;
 
-/// Where some calls of a [CallQueue] come from. Callers take turns.
+/// Where some calls of a [CallQueue] come from: this node, or one connection.
 public final class Caller {
     private static final long ROUND_TRIP_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -25,15 +25,16 @@ public final class Caller {
     private final Object id;
     final Kind kind;
 
-    // Kept by the WaitingLines.
-    long turn;
-    int lines;
+    /// The place of the calls that its own program spawns.
+    public final TreePlace ofRoots;
 
     private long roundTripNanos = ROUND_TRIP_MIN_NANOS;
     private int answers;
 
     /// @param id what the [Effects] know it by
-    public Caller(Object id, Kind kind) {
+    /// @param program the [TreePlace#rootCaller] of those calls
+    public Caller(Object id, Kind kind, long program) {
+        this.ofRoots = new TreePlace(program, 0);
         this.id = id;
         this.kind = kind;
     }

@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.scheduling;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -23,12 +24,16 @@ public final class ConcurrencyLimit {
     /// Calls have shown that they take memory if the heap would not hold so many times as many.
     private static final int NOTICED_GROWTH = 16;
 
+    /// Parents that have shown no memory in this time only coordinate their children.
+    private static final long FIRST_RESULTS_NANOS = SECONDS.toNanos(2);
+
     private final FunctionProfile function;
     private final TurnHolders holders = new TurnHolders();
     private final PeriodMeter period = new PeriodMeter();
     private final LimitUse use = new LimitUse();
     private final LimitStall stall = new LimitStall();
     private final Deadlines deadlines = new Deadlines();
+    private final LeastFitting leastFitting = new LeastFitting();
     private HeapShare heap;
     private CallTimes times = new CallTimes();
 
@@ -52,15 +57,14 @@ public final class ConcurrencyLimit {
 
     // ---- the events of a call
 
-    /// @param isNew whether the call has not waited
-    synchronized void granted(boolean isNew, long now) {
-        holders.granted();
+    synchronized void granted(Ticket<?> ticket, long now) {
+        holders.granted(ticket, limit);
         stall.granted();
-        if (isNew) {
+        if (ticket.arrivedNanos == now) {
             period.arrived();
             use.arrived(now);
         }
-        if (holders.running() > limit && isSteady(now) && state instanceof LimitState.Growing growing) {
+        if (holders.against(ticket, limit) > limit && isSteady(now) && state instanceof LimitState.Growing growing) {
             limit++;
             growing.lastStepNanos = now;
         }
@@ -68,20 +72,30 @@ public final class ConcurrencyLimit {
 
     synchronized void began(Ticket<?> ticket, long now) {
         if (ticket.turn != Turns.Place.LATE && ticket.hasTurn() && ticket.beside == 0) {
-            holders.began(ticket, now);
+            holders.began(ticket, limit, now);
             period.began(holders.begun());
+        }
+    }
+
+    /// Notes that a call waits for its children. It keeps its turn, because it keeps its memory.
+    synchronized void waitsForChildren(Ticket<?> ticket) {
+        if (ticket.turn != Turns.Place.LATE && ticket.hasTurn()) {
+            holders.waitsForChildren(ticket);
         }
     }
 
     /// Returns for how long the call has run; 0 if it gives its turn back before it began.
     synchronized long ended(Ticket<?> ticket, long now) {
+        boolean spansTree = ticket.level != null && holders.areRecursive();
         holders.ended(ticket, now);
         if (ticket.beside == 0) {
             return 0;
         }
         long nanos = now - ticket.beganNanos;
         deadlines.ended(ticket, times.hasQueued());
-        times.add(nanos, ticket.beside, limit);
+        if (!spansTree) { // else its time shows the size of its tree, and no queue
+            times.add(nanos, ticket.beside, limit);
+        }
         ticket.beganNanos = ticket.beside = 0;
         function.quick.endedWithTurn(nanos, holders.begun(), processors);
         stall.ended(hasRoom(), now);
@@ -93,8 +107,12 @@ public final class ConcurrencyLimit {
 
     // ---- who may start
 
-    boolean hasRoom() {
+    private boolean hasRoom() {
         return holders.running() < limit;
+    }
+
+    synchronized boolean hasRoomFor(Ticket<?> ticket) {
+        return holders.against(ticket, limit) < limit;
     }
 
     int room(int nodeProcessors) {
@@ -116,22 +134,37 @@ public final class ConcurrencyLimit {
         return !hadFullHeap()
                 && (ticket.passesLimit
                         || (stall.awaitsCalls() && running < heap.fittingOnce())
-                        || (ticket.timeoutNanos != 0 && running < heap.barelyFitting() && isUrgent(ticket, now))
-                        || (function.waiting <= STEADY_WAITING_MAX && isSteady(now)));
+                        || (ticket.timeoutNanos != 0 && running < mostForDeadlines() && isUrgent(ticket, now))
+                        || (function.waiting <= STEADY_WAITING_MAX && isSteady(now) && !isLastOfParents(ticket, now)));
+    }
+
+    /// The end of a batch looks like steady arrivals, and parents show too late what they take of the heap.
+    private boolean isLastOfParents(Ticket<?> ticket, long now) {
+        return function.isParent() && now - ticket.arrivedNanos > 2 * FIRST_STEADY_NANOS;
+    }
+
+    /// More parents of children that queue would end no sooner, and no trial has shown what they take of the heap.
+    private int mostForDeadlines() {
+        boolean childrenQueue = holders.haveParents() && (lastRule == LimitRule.CHILDREN_WAIT || queueElsewhere());
+        return childrenQueue ? heap.fitting() : heap.barelyFitting();
     }
 
     private boolean isSteady(long now) {
         boolean isKnown = times.longest() > 0 || use.isCautionOver(now);
         return state instanceof LimitState.Growing growing
                 && !hasPrograms
+                && (lastRule != LimitRule.FIRST_PARENTS || holders.haveEnded())
                 && now - growing.lastStepNanos >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
     }
 
     private boolean isUrgent(Ticket<?> ticket, long now) {
-        int running = holders.running();
-        boolean takeMemory = heap.fitting() < Math.min(NOTICED_GROWTH * running, running + function.waiting);
+        boolean takeMemory = takeMemory() && heap.fitting() < holders.running() + function.waiting;
         long spare = deadlines.spareNanos(ticket, times, hasPrograms || heap.isTheirs(), takeMemory);
         return now - ticket.arrivedNanos >= spare;
+    }
+
+    private boolean takeMemory() {
+        return heap.fitting() < NOTICED_GROWTH * holders.running();
     }
 
     // ---- adjusting
@@ -180,6 +213,9 @@ public final class ConcurrencyLimit {
     synchronized void tick(Readings readings, boolean othersCompute, long now) {
         function.turns.tick(times.recent(), now);
         period.tick(function, processors, !hasRoom(), now);
+        period.noteChildren(
+                function.childrenWait || (holders.areRecursive() && holders.haveParents() && readings.lacksCarriers()));
+        function.childrenWait = false;
         if (!period.isOver(now)) {
             return;
         }
@@ -197,7 +233,7 @@ public final class ConcurrencyLimit {
         boolean wasReached = isReached();
         Readings.HeapBytes bytes = readings.heap();
         noteUse(wasReached || function.waiting > 0, bytes.used(), now);
-        if (othersCompute && !function.computes()) {
+        if (othersCompute && !function.computes() && !function.isParent()) { // the others may be their children
             heap.renew(bytes.used());
         }
         heap.read(bytes, period.peak());
@@ -225,21 +261,32 @@ public final class ConcurrencyLimit {
     }
 
     private LimitPeriod observe(Readings readings, boolean wasReached, long now) {
+        int beyond = holders.beyond(limit);
         LimitPeriod.Calls calls = new LimitPeriod.Calls(
                 function.isPooled,
                 holders.running(),
                 holders.begun(),
-                period.peak(),
+                beyond > 0 ? limit : period.peak(),
                 !wasReached && function.waiting > 0,
                 holders.haveEnded(),
-                holders.areStarting(now) && function.computes() && readings.loadsClasses(function));
+                holders.areStarting(now) && function.computes() && readings.loadsClasses(function),
+                holders.areStarting(now) && function.isParent() && mayYetGrow(readings, now));
+        LimitPeriod.Heap room = heap.estimate(limit, beyond, now);
         return new LimitPeriod(
                 limit,
                 processors,
                 calls,
                 period.load(readings.programsOf(function)),
-                heap.estimate(limit, now),
+                function.isParent() ? leastFitting.lower(room, times.recent(), now) : room,
                 observeTimes(now));
+    }
+
+    /// A parent allocates when its children answer, which takes long in a new JVM.
+    private boolean mayYetGrow(Readings readings, long now) {
+        boolean isEarly = holders.silenceNanos(now) < FIRST_RESULTS_NANOS;
+        return period.hasLatelyComputed(now)
+                ? isEarly || takeMemory()
+                : !use.isCautionOver(now) || (isEarly && readings.isCold());
     }
 
     private LimitPeriod.Times observeTimes(long now) {
@@ -263,7 +310,8 @@ public final class ConcurrencyLimit {
             }
         }
         int wanted = times.adjust(limit, holders.running(), function.waiting > 0, period.hadArrivals());
-        if (wanted > limit && (hadFullHeap() || hasPrograms || !period.hadProcessor() || wanted > heap.fitting())) {
+        boolean lacksProcessors = !period.hadProcessor() || period.childrenWaited();
+        if (wanted > limit && (hadFullHeap() || hasPrograms || lacksProcessors || wanted > heap.fitting())) {
             times.acceptSlow();
         }
         return times.areSlow() ? OptionalInt.of(Math.max(wanted, Math.min(limit, processors))) : OptionalInt.empty();
@@ -277,7 +325,7 @@ public final class ConcurrencyLimit {
             hasPrograms = observed.load().programs() != Readings.Programs.NONE;
         }
         switch (rule) {
-            case HEAP_TRIAL -> limit += heap.beginTrial(limit, true);
+            case HEAP_TRIAL -> limit += heap.beginTrial(limit + holders.beyond(limit), true);
             case LEAP, STEP -> raise(decision.limit(), now);
             default -> limit = decision.limit();
         }
@@ -307,7 +355,8 @@ public final class ConcurrencyLimit {
         } else if (isOverdue) {
             stall.escaped();
             boolean isOfHeap = reason == LimitReason.HEAP || reason == LimitReason.FULL_HEAP;
-            raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, limit / 8)), now);
+            int more = isOfHeap ? heap.beginTrial(running, false) : Math.max(1, limit / 8);
+            raise(running - holders.beyond(limit) + more, now);
         }
     }
 
@@ -317,7 +366,7 @@ public final class ConcurrencyLimit {
     public synchronized int halve(int ran, boolean isLikelyCause, long now) {
         function.quick.needTurns = true;
         state = state.afterFullHeap(isLikelyCause, now);
-        limit = Math.max(1, ran / 2);
+        limit = Math.max(1, (ran - holders.beyond(limit)) / 2);
         heap.overflowedWith(ran);
         use.overflowed(now);
         stall.progressed(now);
@@ -330,8 +379,13 @@ public final class ConcurrencyLimit {
         return Math.max(period.peak(), holders.running()) >= limit;
     }
 
-    boolean isGrowing() {
+    synchronized boolean isGrowing() {
         return state instanceof LimitState.Growing && !queueElsewhere();
+    }
+
+    /// Whether some of the calls that have a turn wait for their children, or have done so.
+    synchronized boolean hasParents() {
+        return holders.haveParents();
     }
 
     synchronized boolean mayGrow() {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The [ConcurrencyLimit]s of the functions whose calls run or wait on a node, as a condition of its [CallQueue].
 ///
@@ -18,6 +19,9 @@ public final class FunctionLimits<C> {
 
     /// So that one huge batch does not take all slots of a node that has the default number.
     private static final int STARTING_MAX = 1_000;
+
+    /// A longer chain repeats its functions.
+    private static final int ANCESTORS_MAX = 16;
 
     private final int processors;
     private final Readings readings;
@@ -50,9 +54,11 @@ public final class FunctionLimits<C> {
         return !ticket.needsTurn() || turnsOf(ticket, now).admit(ticket, now);
     }
 
-    /// How many calls of a line wait only until their limit has grown. They keep their slots from later calls.
+    /// How many calls of a line wait only until their limit has grown. They keep their slots from later calls,
+    /// unless those may be the children for which the calls before them wait.
     int startingSoon(Line<C> line) {
-        return line.key.function().limit.isGrowing() ? Math.min(line.size(), STARTING_MAX) : 0;
+        ConcurrencyLimit limit = line.key.function().limit;
+        return limit.isGrowing() && !limit.hasParents() ? Math.min(line.size(), STARTING_MAX) : 0;
     }
 
     /// Gives a call a turn, if its function has a limit.
@@ -77,7 +83,12 @@ public final class FunctionLimits<C> {
         return function;
     }
 
-    void adjust(long now) {
+    void adjust(List<Line<C>> lines, long now) {
+        for (Line<C> each : lines) {
+            if (waitsForMachine(each)) {
+                markAncestors(each.first());
+            }
+        }
         boolean someCompute = false;
         for (FunctionProfile each : limited) {
             someCompute |= each.computes();
@@ -86,6 +97,24 @@ public final class FunctionLimits<C> {
             each.limit.tick(readings, someCompute, now);
         }
         limited.removeIf(each -> !each.limit.isWatched);
+    }
+
+    /// Resources and a short heap are left out: their holders may wait for a parent that has not started.
+    private boolean waitsForMachine(Line<C> line) {
+        FunctionProfile function = line.key.function();
+        LimitReason reason = function.limit.state().reason();
+        return switch (line.obstacle) {
+            case PROCESSOR, SLOT, CHILD -> true;
+            case FUNCTION_LIMIT -> usesAllProcessors(function) || reason == LimitReason.PROGRAMS;
+            case NOT_READY, FILES, CONSENT, RESOURCES -> false;
+        };
+    }
+
+    private void markAncestors(Ticket<C> waiting) {
+        int left = ANCESTORS_MAX;
+        for (@Nullable Ticket<C> each = waiting.parent; each != null && left-- > 0; each = each.parent) {
+            each.function.childrenWait = true;
+        }
     }
 
     void warnIfHeld(Line<C> line, long now) {

@@ -51,6 +51,15 @@ public final class FunctionProfile {
     long lastStartNanos;
     boolean hasWarned;
 
+    /// Whether this tick has found a descendant of its calls waiting for the machine.
+    boolean childrenWait;
+
+    /// Whether one of its calls has spawned a child.
+    private volatile boolean isParent;
+
+    /// Whether its parents may wait for calls of other trees, which they must then not hold back.
+    private volatile boolean isShared;
+
     private final boolean background;
     private final LongAdder calls = new LongAdder();
     private volatile boolean computes;
@@ -98,6 +107,32 @@ public final class FunctionProfile {
     /// Whether its calls need only a slot.
     public boolean isQuick() {
         return !computes && !quick.needTurns();
+    }
+
+    /// Notes that a call spawns a child.
+    public void spawnsChild() {
+        if (!isParent) {
+            quick.neverPileUp();
+            isParent = true;
+        }
+    }
+
+    /// Whether its calls count for the limit while they wait for their children.
+    public boolean countsParents() {
+        return !isShared && !background;
+    }
+
+    boolean isParent() {
+        return isParent;
+    }
+
+    /// Notes that a nested call waits for the outcome of another one with its idempotency key.
+    public void sharesOutcomes() {
+        isShared = true;
+    }
+
+    boolean isShared() {
+        return isShared;
     }
 
     /// Counts a call that begins unmeasured.

@@ -109,10 +109,15 @@ final class HeapShare {
         return (int) (Math.max(1, calls) * share * (heap.max() - before) / Math.max(1, now - before));
     }
 
-    LimitPeriod.Heap estimate(int limit, long now) {
+    /// @param beyond how many calls run besides those of the limit
+    LimitPeriod.Heap estimate(int limit, int beyond, long now) {
         int fitting = fitting();
-        int forTrial = isTrialDue(limit, now) ? HeapTrial.callsBeside(limit) : 0;
-        return new LimitPeriod.Heap(fitting, withoutNewest(fitting), surelyFitting(), calls, forTrial);
+        return new LimitPeriod.Heap(
+                fitting - beyond,
+                withoutNewest(fitting) - beyond,
+                surelyFitting() - beyond,
+                calls - beyond,
+                isTrialDue(limit + beyond, now) ? HeapTrial.callsBeside(limit + beyond) : 0);
     }
 
     /// Whether it is time for a [HeapTrial], and its calls would fit in any case.

@@ -13,6 +13,7 @@ record LimitPeriod(int limit, int processors, Calls calls, Load load, Heap heap,
     /// @param waitBelowLimit whether others have waited although the limit was not reached
     /// @param haveEnded whether one has ended since they began to pile up
     /// @param loadClasses whether they compute, and one is loading classes before any has ended
+    /// @param areFirstParents whether none has ended, and they may yet grow by what their children return
     record Calls(
             boolean arePooled,
             int running,
@@ -20,7 +21,8 @@ record LimitPeriod(int limit, int processors, Calls calls, Load load, Heap heap,
             int peak,
             boolean waitBelowLimit,
             boolean haveEnded,
-            boolean loadClasses) {
+            boolean loadClasses,
+            boolean areFirstParents) {
         /// In a new JVM one call loads a library while the others wait for it, and none has allocated what it needs.
         boolean areUnderWay() {
             return 2 * begun > running && !loadClasses;
@@ -32,7 +34,8 @@ record LimitPeriod(int limit, int processors, Calls calls, Load load, Heap heap,
     /// @param hadProcessor whether they have left a processor at some moment
     /// @param idleShare the part of the processors that they have recently left unused at the limit; 1 if they have
     ///     not computed
-    record Load(boolean hadProcessor, double idleShare, Readings.Programs programs) {}
+    /// @param childrenWaited whether their descendants have mostly waited for the machine
+    record Load(boolean hadProcessor, double idleShare, boolean childrenWaited, Readings.Programs programs) {}
 
     /// How many calls the heap holds, by the [HeapShare].
     ///

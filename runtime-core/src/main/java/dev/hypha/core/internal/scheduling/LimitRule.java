@@ -18,12 +18,18 @@ enum LimitRule {
     LOADING_CLASSES,
     /// If none has ended yet, and half of the calls have not begun their function, it stays.
     NOT_BEGUN,
+    /// If calls have children and none has ended yet, it stays for half a second; for 2 s while they compute or the JVM
+    /// loads classes; and for 10 s while they compute and take memory.
+    FIRST_PARENTS,
     /// If a call has found the heap full, it stays after each raise for half a second and the time of a call.
     PAUSE_AFTER_FULL_HEAP,
     /// If the calls use all processors, it stays.
     PROCESSORS,
     /// If pooled calls use 90 % of the processors, it stays.
     POOLED_PROCESSORS,
+    /// If the calls that they have spawned wait for the processors or slots of this node, it stays, from eight calls
+    /// for each processor on.
+    CHILDREN_WAIT,
     /// If the heap is short, but perhaps not because of the calls, it grows by an eighth to find out.
     HEAP_TRIAL,
     /// If more calls would fill over 55 % of the heap that was free, it stays.
@@ -40,13 +46,16 @@ enum LimitRule {
     /// stays.
     AWAITING_ENDS,
     /// If none has ended in the first half second, or more calls have taken no longer, it grows fourfold, except for
-    /// pooled threads, for programs and after a full heap.
+    /// pooled threads, for programs, while their children wait, and after a full heap.
     LEAP,
     /// Otherwise it grows by a quarter.
     STEP;
 
     /// A further pooled thread builds and keeps its own values, so it must gain this part of the processors.
     private static final double POOLED_IDLE_MIN = 0.1;
+
+    /// Parents may each run a long job, and then share the processors instead of following each other.
+    private static final int PARENTS_PER_PROCESSOR = 8;
 
     private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
     private static final long CALL_PAUSE_MAX_NANOS = SECONDS.toNanos(10);
@@ -78,10 +87,16 @@ enum LimitRule {
             case LOADING_CLASSES -> when(calls.loadClasses(), period.withinHeap(limit), state.reason());
             case NOT_BEGUN ->
                 when(!calls.haveEnded() && !calls.areUnderWay(), period.withinHeap(limit), state.reason());
+            case FIRST_PARENTS -> when(calls.areFirstParents(), period.withinHeap(limit), state.reason());
             case PAUSE_AFTER_FULL_HEAP -> when(pauses(state, period, now), limit, LimitReason.FULL_HEAP);
             case PROCESSORS -> when(!load.hadProcessor(), limit, LimitReason.PROCESSORS);
             case POOLED_PROCESSORS ->
                 when(calls.arePooled() && load.idleShare() < POOLED_IDLE_MIN, limit, LimitReason.PROCESSORS);
+            case CHILDREN_WAIT ->
+                when(
+                        load.childrenWaited() && limit >= PARENTS_PER_PROCESSOR * period.processors(),
+                        limit,
+                        LimitReason.PROCESSORS);
             case HEAP_TRIAL ->
                 when(
                         heap.fitting() <= limit && calls.peak() == limit && heap.trial() > 0,
@@ -125,6 +140,7 @@ enum LimitRule {
         return period.times().onlyWait()
                 && !period.calls().arePooled()
                 && !state.hadFullHeap()
+                && !period.load().childrenWaited()
                 && period.load().programs() == Readings.Programs.NONE;
     }
 

@@ -5,13 +5,15 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/// The waiting calls of one caller that need the same things, by priority and then as they were spawned. What holds
-/// up the first holds up all, so a decision costs the same at any length.
+/// The waiting calls of one caller that are for one program, and need the same things. They stand by priority, and then
+/// as they were spawned; of a function that has children, the deeper ones come first. What holds up the first holds up
+/// all, so a decision costs the same at any length.
 ///
 /// @param <C> the type that represents calls
 final class Line<C> {
-    private static final Comparator<Ticket<?>> ORDER = (one, other) -> {
+    private static final Comparator<Ticket<?>> AS_SPAWNED = (one, other) -> {
         if (one.priority != other.priority) {
             return Integer.compare(other.priority, one.priority);
         }
@@ -20,19 +22,40 @@ final class Line<C> {
                 : Integer.compare(one.arrival, other.arrival);
     };
 
+    /// Only calls of one priority differ in that depth.
+    private static final Comparator<Ticket<?>> ORDER = (one, other) -> one.depthInLine != other.depthInLine
+            ? Integer.compare(other.depthInLine, one.depthInLine)
+            : AS_SPAWNED.compare(one, other);
+
     /// @param urgency is equal for calls with about the same time, so that the first is the first to become urgent
-    record Key(Caller caller, FunctionProfile function, Set<String> resources, boolean goesFirst, long urgency) {
+    /// @param priority is set for calls that stand by depth, or a parent of a high one could hide the child that it
+    ///     waits for
+    record Key(
+            Caller caller,
+            long rootCaller,
+            FunctionProfile function,
+            Set<String> resources,
+            boolean goesFirst,
+            long urgency,
+            @Nullable Integer priority) {
         static Key of(Ticket<?> ticket) {
             return new Key(
                     ticket.caller,
+                    ticket.place.rootCaller(),
                     ticket.function,
                     ticket.needs.resources().keySet(),
                     ticket.needs.goesFirst(),
-                    ticket.urgency());
+                    ticket.urgency(),
+                    ticket.depthInLine > 0 ? ticket.priority : null);
         }
     }
 
     final Key key;
+
+    /// The programs that have spawned the roots take turns, and within each the callers that send its calls.
+    final Share ofProgram;
+
+    final Share ofCaller;
     final NavigableSet<Ticket<C>> tickets = new TreeSet<>(ORDER);
 
     /// Those of them whose files were requested. Retries and priorities can push them far back.
@@ -59,10 +82,24 @@ final class Line<C> {
     int returned;
     int returnedAsBusy;
 
-    private long keptTurn = Long.MAX_VALUE;
+    private long keptProgramTurn = Long.MAX_VALUE;
+    private long keptCallerTurn = Long.MAX_VALUE;
 
-    Line(Key key) {
+    /// The place of some lines among those that take turns with them. Kept by the [WaitingLines].
+    static final class Share {
+        final Object key;
+        long turn;
+        int lines;
+
+        Share(Object key) {
+            this.key = key;
+        }
+    }
+
+    Line(Key key, Share ofProgram, Share ofCaller) {
         this.key = key;
+        this.ofProgram = ofProgram;
+        this.ofCaller = ofCaller;
     }
 
     Ticket<C> first() {
@@ -84,7 +121,7 @@ final class Line<C> {
         return Math.max(1, count);
     }
 
-    /// One of the calls that have the priority of the first.
+    /// One of the calls that have the priority and the depth of the first.
     ///
     /// @param position from 0 for the first to 1 for the last, by their numbers
     Ticket<C> at(double position) {
@@ -94,7 +131,7 @@ final class Line<C> {
 
     private Ticket<C> lastUpTo(long sequence) {
         Ticket<C> first = first();
-        Ticket<C> bound = new Ticket<>(first.call, first.function, first.caller, first.priority, sequence, first.needs);
+        Ticket<C> bound = first.numbered(sequence);
         bound.arrival = Integer.MAX_VALUE;
         return Objects.requireNonNullElse(tickets.floor(bound), first);
     }
@@ -120,27 +157,36 @@ final class Line<C> {
 
     /// Keeps its place among the lines until [#hadTurn], whichever other calls of its caller start.
     void keepTurn() {
-        keptTurn = turn();
+        keptProgramTurn = programTurn();
+        keptCallerTurn = callerTurn();
     }
 
     void hadTurn() {
-        keptTurn = Long.MAX_VALUE;
+        keptProgramTurn = keptCallerTurn = Long.MAX_VALUE;
     }
 
-    private long turn() {
-        return Math.min(keptTurn, key.caller.turn);
+    private long programTurn() {
+        return Math.min(keptProgramTurn, ofProgram.turn);
     }
 
-    /// Orders lines by priority, then by the turns of their callers, then as their first calls were spawned.
+    private long callerTurn() {
+        return Math.min(keptCallerTurn, ofCaller.turn);
+    }
+
+    /// Orders lines by priority, then by the turns of their programs and callers, then as their first calls were
+    /// spawned.
     int compareTurn(Line<C> other) {
         if (first().priority == other.first().priority) {
             if (key.goesFirst != other.key.goesFirst) {
                 return key.goesFirst ? -1 : 1;
             }
-            if (turn() != other.turn()) {
-                return Long.compare(turn(), other.turn());
+            if (programTurn() != other.programTurn()) {
+                return Long.compare(programTurn(), other.programTurn());
+            }
+            if (callerTurn() != other.callerTurn()) {
+                return Long.compare(callerTurn(), other.callerTurn());
             }
         }
-        return ORDER.compare(first(), other.first());
+        return AS_SPAWNED.compare(first(), other.first());
     }
 }

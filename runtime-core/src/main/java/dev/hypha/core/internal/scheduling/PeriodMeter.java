@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 final class PeriodMeter {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
     private static final int AVERAGED_TICKS = 16;
+    private static final long LULL_NANOS = MILLISECONDS.toNanos(500);
 
     private long sinceNanos;
     private long lastTickNanos;
@@ -13,19 +14,24 @@ final class PeriodMeter {
     private boolean hadArrivals;
     private boolean hadProcessor;
     private boolean computed;
+    private long computingUntilNanos;
+
+    /// The ticks at which children of the calls waited for the machine, less those at which none did.
+    private int childrenWaiting;
 
     /// It spans several periods.
     private double idleShare;
 
     /// Goes on after a time without ticks.
     void resume(long now) {
-        sinceNanos = lastTickNanos = now;
+        sinceNanos = lastTickNanos = computingUntilNanos = now;
     }
 
     void beginPeriod(int begun, long now) {
         sinceNanos = now;
         peak = begun;
         hadArrivals = hadProcessor = computed = false;
+        childrenWaiting = 0;
     }
 
     /// Notes a call that starts without having waited.
@@ -41,10 +47,19 @@ final class PeriodMeter {
         function.countCrowding(now - lastTickNanos, processors);
         lastTickNanos = now;
         computed |= function.load > 0;
+        computingUntilNanos = function.load > 0 ? now + LULL_NANOS : computingUntilNanos;
         hadProcessor |= function.load < processors * Usage.PROCESSOR;
         if (isAtLimit) {
             idleShare += (Math.max(0, 1 - (double) function.active / processors) - idleShare) / AVERAGED_TICKS;
         }
+    }
+
+    void noteChildren(boolean wait) {
+        childrenWaiting += wait ? 1 : -1;
+    }
+
+    boolean childrenWaited() {
+        return childrenWaiting > 0;
     }
 
     boolean isOver(long now) {
@@ -60,6 +75,10 @@ final class PeriodMeter {
         return peak;
     }
 
+    boolean hasLatelyComputed(long now) {
+        return now - computingUntilNanos < 0;
+    }
+
     boolean hadArrivals() {
         return hadArrivals;
     }
@@ -69,6 +88,6 @@ final class PeriodMeter {
     }
 
     LimitPeriod.Load load(Readings.Programs programs) {
-        return new LimitPeriod.Load(hadProcessor, computed ? idleShare : 1, programs);
+        return new LimitPeriod.Load(hadProcessor, computed ? idleShare : 1, childrenWaited(), programs);
     }
 }

@@ -28,7 +28,9 @@ public final class QuickCalls {
     /// The calls without a turn.
     private final AtomicInteger running = new AtomicInteger();
     private volatile int runningMax;
+    private int few;
     private boolean mayPileUp;
+    private boolean areParents;
     private int row;
 
     /// May lose increments.
@@ -75,7 +77,8 @@ public final class QuickCalls {
             return;
         }
         row = Math.min(row + 1, ROW);
-        runningMax = mayPileUp ? Integer.MAX_VALUE : processors + SPARE;
+        few = processors + SPARE;
+        runningMax = mayPileUp && !areParents ? Integer.MAX_VALUE : few;
         if (row == ROW && others + running.get() <= processors && !limit.hadFullHeap()) {
             needTurns = false;
         }
@@ -89,6 +92,14 @@ public final class QuickCalls {
                 row = 0;
                 limit.forgetTimes();
             }
+        }
+    }
+
+    /// Quick parents show nothing about the next ones, whose trees may be larger.
+    void neverPileUp() {
+        synchronized (limit) {
+            areParents = true;
+            runningMax = few;
         }
     }
 

@@ -41,6 +41,12 @@ public interface Readings {
     /// Whether one of the function's own calls has just been loading classes.
     boolean loadsClasses(FunctionProfile function);
 
+    /// Whether the JVM has just been loading many classes, as for the first call to another node.
+    boolean isCold();
+
+    /// Whether virtual threads wait for a carrier. Samples do not show that if each call computes only for a moment.
+    boolean lacksCarriers();
+
     Programs programsOf(FunctionProfile function);
 
     Blocker blockerOf(FunctionProfile function);

@@ -34,11 +34,19 @@ public final class Ticket<C> {
     final int priority;
     final long sequence;
     final Needs needs;
+    final TreePlace place;
+
+    /// Its depth if it may have to pass waiting parents of its function, and else 0.
+    final int depthInLine;
 
     /// The processors that it declares, or 0. Each decision asks several times.
     private final int declared;
 
     State state = State.NEW;
+
+    /// The call that waits for this one, if it has a ticket of this queue.
+    @Nullable
+    Ticket<C> parent;
 
     /// The line in which it waits, or has waited.
     @Nullable
@@ -76,8 +84,32 @@ public final class Ticket<C> {
     volatile long beganNanos;
     int beside;
 
+    /// Where it counts, if it has waited for children with this turn.
+    WaitingParents.@Nullable Level level;
+
     /// @param sequence orders the calls of one caller
-    public Ticket(C call, FunctionProfile function, Caller caller, int priority, long sequence, Needs needs) {
+    public Ticket(
+            C call,
+            FunctionProfile function,
+            Caller caller,
+            TreePlace place,
+            int priority,
+            long sequence,
+            Needs needs) {
+        this(call, function, caller, place, function.isParent() ? place.depth() : 0, priority, sequence, needs);
+    }
+
+    private Ticket(
+            C call,
+            FunctionProfile function,
+            Caller caller,
+            TreePlace place,
+            int depthInLine,
+            int priority,
+            long sequence,
+            Needs needs) {
+        this.place = place;
+        this.depthInLine = depthInLine;
         this.call = call;
         this.function = function;
         this.caller = caller;
@@ -85,6 +117,15 @@ public final class Ticket<C> {
         this.sequence = sequence;
         this.needs = needs;
         this.declared = needs.processors();
+    }
+
+    /// Makes a ticket that would stand in the same line, with another number.
+    Ticket<C> numbered(long other) {
+        return new Ticket<>(call, function, caller, place, depthInLine, priority, other, needs);
+    }
+
+    public void isChildOf(@Nullable Ticket<C> ticket) {
+        parent = ticket;
     }
 
     public void dueIn(long nanos) {
@@ -110,7 +151,17 @@ public final class Ticket<C> {
         }
     }
 
-    /// Passes its turn on, because its function has ended or waits for other calls.
+    /// Keeps its turn while it waits for its children, but lets deeper calls pass. It may be repeated.
+    public void waitsForChildren() {
+        function.limit.waitsForChildren(this);
+    }
+
+    /// From which depth on waiting parents of its function hold it back.
+    int depthForLimit() {
+        return function.isShared() ? TreePlace.UNKNOWN_DEPTH : place.depth();
+    }
+
+    /// Passes its turn on, because its function has ended, or waits for calls that are not its own.
     public void endTurn(long now) {
         function.turns.end(this, now);
     }

@@ -57,7 +57,7 @@ final class Turns {
     }
 
     private <C> Ticket<C> probeOf(Line<C> line) {
-        if (limit.hasRoom()) {
+        if (limit.hasRoomFor(line.first())) {
             return fromMiddle < middleMax && fromFront >= MIDDLE_FIRST ? line.at(position) : line.first();
         }
         Ticket<C> last = line.at(1);
@@ -69,7 +69,7 @@ final class Turns {
     }
 
     private boolean hasRoomFor(Ticket<?> ticket, long now) {
-        return limit.hasRoom() || limit.letsPass(ticket, now) || (fromFront == 0 && fromMiddle > 0);
+        return limit.hasRoomFor(ticket) || limit.letsPass(ticket, now) || (fromFront == 0 && fromMiddle > 0);
     }
 
     private boolean passesAsLate(Ticket<?> ticket) {
@@ -84,7 +84,7 @@ final class Turns {
         if (place == Place.LATE) {
             lateStartNanos = now;
         } else {
-            limit.granted(ticket.arrivedNanos == now, now);
+            limit.granted(ticket, now);
         }
         ticket.turn = place;
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// All calls that wait in a [CallQueue], each in its [Line].
@@ -13,16 +14,28 @@ import java.util.function.Predicate;
 /// @param <C> the type that represents calls
 final class WaitingLines<C> {
     private final Map<Line.Key, Line<C>> byKey = new HashMap<>();
+    private final Map<Object, Line.Share> shares = new HashMap<>();
+    private final Function<Line.Key, Line<C>> making = this::newLine;
     private final List<Line<C>> lines = new ArrayList<>();
     private final Comparator<Line<C>> order = Line::compareTurn;
     private long steps;
     private int size;
 
+    /// The calls that one caller sends for one program.
+    private record Sender(Caller caller, long rootCaller) {}
+
+    private Line<C> newLine(Line.Key key) {
+        return new Line<>(
+                key,
+                shares.computeIfAbsent(key.rootCaller(), Line.Share::new),
+                shares.computeIfAbsent(new Sender(key.caller(), key.rootCaller()), Line.Share::new));
+    }
+
     void add(Ticket<C> ticket) {
         if (ticket.state == Ticket.State.WAITING) {
             return;
         }
-        Line<C> line = byKey.computeIfAbsent(Line.Key.of(ticket), Line::new);
+        Line<C> line = byKey.computeIfAbsent(Line.Key.of(ticket), making);
         if (!line.equals(ticket.line)) { // else the step is repeated, and the line may have it already
             ticket.arrival = (int) ++steps;
             ticket.line = line;
@@ -31,9 +44,8 @@ final class WaitingLines<C> {
         if (line.size() == 1) {
             lines.add(line);
             line.firstArrivalNanos = ticket.arrivedNanos;
-            if (ticket.caller.lines++ == 0) {
-                ticket.caller.turn = ++steps;
-            }
+            join(line.ofProgram);
+            join(line.ofCaller);
         }
         ticket.state = Ticket.State.WAITING;
         count(line, ticket, 1);
@@ -44,19 +56,34 @@ final class WaitingLines<C> {
         if (ticket.state == Ticket.State.WAITING) {
             Line<C> line = Objects.requireNonNull(ticket.line);
             if (line.size() == 1) {
-                byKey.remove(line.key); // first, as only this needs memory
+                byKey.remove(line.key); // first, as only these need memory
+                forgetIfLast(line.ofProgram);
+                forgetIfLast(line.ofCaller);
                 lines.remove(line);
-                ticket.caller.lines--;
+                line.ofProgram.lines--;
+                line.ofCaller.lines--;
             }
             line.tickets.remove(ticket);
             line.fetching.remove(ticket);
             count(line, ticket, -1);
             if (next == Ticket.State.GRANTED) {
-                ticket.caller.turn = ++steps;
+                line.ofProgram.turn = line.ofCaller.turn = ++steps;
                 line.hadTurn();
             }
         }
         ticket.state = next;
+    }
+
+    private void join(Line.Share share) {
+        if (share.lines++ == 0) {
+            share.turn = ++steps;
+        }
+    }
+
+    private void forgetIfLast(Line.Share share) {
+        if (share.lines == 1) {
+            shares.remove(share.key);
+        }
     }
 
     private void count(Line<C> line, Ticket<C> ticket, int change) {

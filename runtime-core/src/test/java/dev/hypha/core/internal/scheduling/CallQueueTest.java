@@ -30,9 +30,9 @@ class CallQueueTest extends IgnoredEffects<Integer> {
 
     private final Map<Object, FunctionProfile> functions = new HashMap<>();
     private final List<Caller> callers = List.of(
-            new Caller("a", Caller.Kind.PEER),
-            new Caller("b", Caller.Kind.OWN),
-            new Caller("c", Caller.Kind.OLDER_PEER));
+            new Caller("a", Caller.Kind.PEER, 1),
+            new Caller("b", Caller.Kind.OWN, 2),
+            new Caller("c", Caller.Kind.OLDER_PEER, 3));
     private final List<Ticket<Integer>> tickets = new ArrayList<>();
     private final List<Integer> running = new ArrayList<>();
     private final Deque<Integer> asked = new ArrayDeque<>();
@@ -65,7 +65,7 @@ class CallQueueTest extends IgnoredEffects<Integer> {
 
     private int arrive(int caller, int priority, Needs needs) {
         int call = tickets.size();
-        tickets.add(new Ticket<>(
+        tickets.add(Tickets.ofRoot(
                 call,
                 functions.computeIfAbsent(needs.processClass(), _ -> new FunctionProfile("work", true, false)),
                 callers.get(caller),
@@ -128,7 +128,7 @@ class CallQueueTest extends IgnoredEffects<Integer> {
         FunctionProfile function = new FunctionProfile("work", false, false);
         int calls = 0;
         while (small.enter(
-                new Ticket<>(calls, function, callers.getFirst(), 0, calls, Needs.of(Map.of("gpu", 1L))),
+                Tickets.ofRoot(calls, function, callers.getFirst(), 0, calls, Needs.of(Map.of("gpu", 1L))),
                 rejecting,
                 now)) {
             calls++;

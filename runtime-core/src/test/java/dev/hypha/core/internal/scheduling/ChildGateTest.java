@@ -23,7 +23,7 @@ class ChildGateTest extends IgnoredEffects<String> implements ChildGate<String> 
     private final List<String> running = new ArrayList<>();
     private final List<String> reported = new ArrayList<>();
     private final List<String> released = new ArrayList<>();
-    private final Caller own = new Caller("own", Caller.Kind.OWN);
+    private final Caller own = new Caller("own", Caller.Kind.OWN, 1);
     private final CallQueue<String> queue = new CallQueue<>(
             new CallQueue.Capacity(100, 100, 3, Map.of(NeedResources.PROCESS_MEMORY, 4L)),
             this,
@@ -62,7 +62,7 @@ class ChildGateTest extends IgnoredEffects<String> implements ChildGate<String> 
 
     private Ticket<String> arrive(String name, Caller caller, boolean rejecting) {
         FunctionProfile function = functions.computeIfAbsent(name, _ -> new FunctionProfile(name, true, false));
-        var ticket = new Ticket<>(name, function, caller, 0, sequence++, new Needs(true, CHILD, false, name));
+        var ticket = Tickets.ofRoot(name, function, caller, 0, sequence++, new Needs(true, CHILD, false, name));
         queue.enter(ticket, rejecting, 0);
         return ticket;
     }
@@ -101,13 +101,13 @@ class ChildGateTest extends IgnoredEffects<String> implements ChildGate<String> 
     @Test
     void theChildrenOfTwoCallersStartTogether() {
         arrive("cold", own, false);
-        arrive("cold", new Caller("peer", Caller.Kind.PEER), false);
+        arrive("cold", new Caller("peer", Caller.Kind.PEER, 2), false);
         assertEquals(Map.of("cold", 2), starting);
     }
 
     @Test
     void aPulledCallStaysWhileItsChildStarts() {
-        arrive("cold", new Caller("store", Caller.Kind.STORE), false);
+        arrive("cold", new Caller("store", Caller.Kind.STORE, 3), false);
         queue.tick(_ -> Activity.WAITS, true, 2 * Consents.KEPT_NANOS);
         assertEquals(List.of(), reported);
     }

@@ -11,12 +11,15 @@ import dev.hypha.core.internal.scheduling.SimulatedWorker.Function;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.KeepsPerThread;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Queries;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.RunsProgram;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Spawns;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Step;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -306,6 +309,26 @@ class LimitRulesTest {
         worker.spawn(function, 400, new Queries(450));
         worker.finish();
         atMost(100, function.mostAtOnce);
+    }
+
+    @Test
+    @Of(LimitRule.CHILDREN_WAIT)
+    void parentsOfChildrenThatWaitForProcessorsStayFew() {
+        worker.spawn(function, 300, new Spawns(new Function(), 20, new Computes(300)));
+        worker.pass(7_000);
+        atMost(32, function.mostAtOnce);
+    }
+
+    @Test
+    @Of(LimitRule.FIRST_PARENTS)
+    void parentsThatGrowByWhatTheirChildrenReturnFitTheHeap() {
+        Function piece = new Function();
+        List<Step> steps = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            steps.addAll(List.of(new Spawns(piece, 1, new Waits(80)), new Allocates(7), new Computes(30)));
+        }
+        worker.spawn(function, 16, steps.toArray(Step[]::new));
+        assertHeapHolds();
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -70,10 +72,10 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
     private Ticket<String> ticket(String call, FunctionProfile function, int priority, int declared) {
         tickets.put(
                 call,
-                new Ticket<>(
+                Tickets.ofRoot(
                         call,
                         function,
-                        callers.computeIfAbsent(call.charAt(0), id -> new Caller(id, Caller.Kind.PEER)),
+                        callers.computeIfAbsent(call.charAt(0), id -> new Caller(id, Caller.Kind.PEER, id)),
                         priority,
                         tickets.size(),
                         declared == 0 ? Needs.SLOT : Needs.of(Map.of(NeedResources.PROCESSORS, (long) declared))));
@@ -110,6 +112,23 @@ class ProcessorTurnsTest extends IgnoredEffects<String> {
         queue.leave(tickets.get(call), now);
         advance();
         return call;
+    }
+
+    /// The callers `b`, `c` and `d` are workers that send the nested calls of one program.
+    @Test
+    void programsTakeTurnsHoweverManyNodesSendTheirCalls() {
+        arrive("a", 20, render);
+        for (char worker : "bcd".toCharArray()) {
+            Caller caller = new Caller(worker, Caller.Kind.PEER, worker);
+            for (int i = 1; i <= 6; i++) {
+                String call = "" + worker + i;
+                tickets.put(call, new Ticket<>(call, render, caller, new TreePlace(7, 1), 0, i, Needs.SLOT));
+                arrive(tickets.get(call));
+            }
+        }
+        assertEquals(
+                "a1 a2 a3 b1 a4 c1 a5 d1 a6 b2 a7 c2",
+                Stream.generate(this::endOldest).limit(12).collect(Collectors.joining(" ")));
     }
 
     /// The answer to a question would queue behind the batch, while the processors are idle.

@@ -210,10 +210,10 @@ final class SimulatedBatches {
         }
 
         void arrive(Call call) {
-            call.ticket = new Ticket<>(
+            call.ticket = Tickets.ofRoot(
                     call,
                     function,
-                    known.computeIfAbsent(call.caller, it -> new Caller(it, Caller.Kind.PEER)),
+                    known.computeIfAbsent(call.caller, it -> new Caller(it, Caller.Kind.PEER, known.size())),
                     0,
                     call.sequence,
                     Needs.SLOT);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// One node with a heap of 1,000 MB, in virtual time. Its calls are lists of steps that wait, compute, allocate, or use
 /// a pool of ten connections or the lock of an account.
@@ -42,6 +43,10 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     record Allocates(int megabytes) implements Step {}
 
     record KeepsPerThread(int megabytes) implements Step {}
+
+    /// Spawns children on this node, and waits for them.
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Spawns(Function function, int count, Step... steps) implements Step {}
 
     record WaitsUntil(BooleanSupplier condition) implements Step {}
 
@@ -75,10 +80,24 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
         private long started;
         int ended;
 
-        private Call(Function function, List<Step> steps) {
+        private final @Nullable Call parent;
+        private int children;
+
+        private Call(Function function, List<Step> steps, @Nullable Call parent) {
+            this.parent = parent;
             this.function = function;
             this.steps = new ArrayDeque<>(steps);
-            this.ticket = new Ticket<>(this, function.profile, caller, 0, ++sequence, needs);
+            this.ticket = parent == null
+                    ? Tickets.ofRoot(this, function.profile, caller, 0, ++sequence, needs)
+                    : new Ticket<>(
+                            this,
+                            function.profile,
+                            own,
+                            parent.ticket.place.ofChildren(),
+                            0,
+                            ++sequence,
+                            needsOfChildren);
+            ticket.isChildOf(parent == null ? null : parent.ticket);
         }
     }
 
@@ -92,7 +111,8 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
 
     final Set<String> transitions = new TreeSet<>();
     private final Map<FunctionProfile, LimitState> states = new HashMap<>();
-    private final Caller caller = new Caller("caller", Caller.Kind.PEER);
+    private final Caller caller = new Caller("caller", Caller.Kind.PEER, 1);
+    private final Caller own = new Caller("own", Caller.Kind.OWN, 2);
     private long sequence;
     private final int processors;
     private final List<Call> running = new ArrayList<>();
@@ -112,11 +132,13 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     int loadsClassesUntil;
 
     boolean programsFillMemory;
+    boolean ticks = true;
     int roundTrip;
 
     // For each new call.
     int within;
     Needs needs = Needs.SLOT;
+    Needs needsOfChildren = Needs.SLOT;
 
     SimulatedWorker(int processors) {
         this(processors, 10_000);
@@ -140,9 +162,13 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     }
 
     List<Call> spawn(Function function, int count, Step... steps) {
+        return spawn(null, function, count, steps);
+    }
+
+    private List<Call> spawn(@Nullable Call parent, Function function, int count, Step... steps) {
         List<Call> calls = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            Call call = new Call(function, List.of(steps));
+            Call call = new Call(function, List.of(steps), parent);
             open++;
             if (within > 0) {
                 call.ticket.dueIn(MILLISECONDS.toNanos(within));
@@ -163,7 +189,7 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
         for (int i = 0; i < time; i++) {
             millis++;
             work();
-            if (millis % TICK_MILLIS == 0) {
+            if (ticks && millis % TICK_MILLIS == 0) {
                 running.stream()
                         .filter(each -> each.steps.peek() instanceof Computes)
                         .forEach(this::measure);
@@ -207,7 +233,8 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
         double speed = (double) processors / Math.max(processors, busy());
         int connections = 0;
         Set<Integer> locked = new HashSet<>();
-        for (Call call : running) {
+        for (int i = 0, begun = running.size(); i < begun; i++) {
+            Call call = running.get(i);
             boolean isDone = switch (call.steps.element()) {
                 case Waits(int time) -> advance(call, 1) >= time;
                 case Decodes(int time) -> {
@@ -221,6 +248,7 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
                 case RunsProgram(int time) -> advance(call, speed) >= time;
                 case Queries(int time) -> connections++ < CONNECTIONS && advance(call, 1) >= time;
                 case Books(int account, int time) -> locked.add(account) && advance(call, 1) >= time;
+                case Spawns children -> awaitChildren(call, children);
                 case Polls(var condition) -> condition.getAsBoolean();
                 case WaitsUntil(var condition) -> condition.getAsBoolean();
                 case KeepsPerThread(int size) -> {
@@ -242,6 +270,21 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
         running.removeIf(call -> call.steps.isEmpty() && end(call));
     }
 
+    /// Does what a node's admission does for a parent.
+    private boolean awaitChildren(Call parent, Spawns step) {
+        if (advance(parent, 1) == 1) {
+            parent.children = step.count();
+            parent.function.profile.spawnsChild();
+            spawn(parent, step.function(), step.count(), step.steps());
+            parent.ticket.waitsForChildren();
+            queue.slots.giveBack();
+        } else if (parent.children == 0) {
+            queue.slots.takeAgain();
+            return true;
+        }
+        return false;
+    }
+
     private static double advance(Call call, double time) {
         call.done += time;
         return call.done;
@@ -253,6 +296,9 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
         call.function.running--;
         call.function.lastEnd = millis;
         open--;
+        if (call.parent != null) {
+            call.parent.children--;
+        }
         call.ended = millis;
         queue.slots.giveBack();
         return true;
@@ -297,6 +343,16 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
                 && running.stream()
                         .anyMatch(each ->
                                 each.function.profile.equals(function) && each.steps.peek() instanceof Computes);
+    }
+
+    @Override
+    public boolean isCold() {
+        return millis < loadsClassesUntil;
+    }
+
+    @Override
+    public boolean lacksCarriers() {
+        return busy() > processors;
     }
 
     @Override
