@@ -55,8 +55,8 @@
     <module>libraries/sql</module>
     <module>libraries/durable</module>
     <module>testing/testkit-cluster</module>
-    <module>testing/simulation</module>
     <module>libraries/blobs</module>
+    <module>testing/simulation</module>
     <module>integrations/coordination-ratis</module>
     <module>libraries/units</module>
     <module>libraries/wasm</module>

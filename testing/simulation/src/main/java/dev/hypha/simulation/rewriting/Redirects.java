@@ -5,6 +5,7 @@ import static dev.hypha.simulation.rewriting.Originals.describe;
 import dev.hypha.simulation.standins.Buffers;
 import dev.hypha.simulation.standins.Chance;
 import dev.hypha.simulation.standins.Clocks;
+import dev.hypha.simulation.standins.Disks;
 import dev.hypha.simulation.standins.Log;
 import dev.hypha.simulation.standins.Machine;
 import dev.hypha.simulation.standins.Maps;
@@ -37,6 +38,7 @@ final class Redirects {
             Buffers.class,
             Chance.class,
             Clocks.class,
+            Disks.class,
             Log.class,
             Machine.class,
             Maps.class,

@@ -1,17 +1,20 @@
 package dev.hypha.simulation.scenario;
 
 import dev.hypha.simulation.engine.Scheduler;
+import dev.hypha.simulation.standins.Disks;
 import dev.hypha.simulation.standins.Log;
 import dev.hypha.testkit.internal.mix.CallEvent;
 import dev.hypha.testkit.internal.mix.CallHistory;
 import dev.hypha.testkit.internal.mix.Circumstances;
 import dev.hypha.testkit.internal.mix.Circumstances.Trouble;
 import dev.hypha.testkit.internal.mix.MixHost;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Keeps the events of the mix, and what was done to the cluster meanwhile.
@@ -40,6 +43,11 @@ final class Journal implements MixHost {
                     .add(() -> "call " + event.call() + " " + event.describe()
                             + (event.kind() == CallEvent.Kind.SPAWNED ? " as " + event.task() : ""));
         }
+    }
+
+    @Override
+    public Optional<Path> folder() {
+        return Optional.of(Disks.defaultFolder());
     }
 
     @Override

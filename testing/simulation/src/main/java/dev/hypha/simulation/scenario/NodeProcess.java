@@ -16,6 +16,7 @@ import dev.hypha.simulation.engine.SimulatedThread;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.testkit.internal.mix.Mix;
 import dev.hypha.testkit.internal.mix.MixFunctionsCatalogue;
+import dev.hypha.testkit.internal.mix.QueueFunctionsCatalogue;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.internal.SimulatedNetwork;
 import dev.hypha.transport.internal.SimulatedTransport;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /// One life of a node.
 final class NodeProcess {
-    private static final CatalogueSet FUNCTIONS = CatalogueSet.of(new MixFunctionsCatalogue());
+    private static final CatalogueSet FUNCTIONS =
+            CatalogueSet.of(new MixFunctionsCatalogue(), new QueueFunctionsCatalogue());
 
     /// The node's name, with a `'` for each restart.
     final String name;

@@ -2,9 +2,12 @@ package dev.hypha.simulation.scenario;
 
 import dev.hypha.JoinHandle;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.callee.TaskFolder;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.Trace;
 import dev.hypha.simulation.standins.Buffers;
+import dev.hypha.simulation.standins.Disks;
+import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.testkit.internal.mix.CallEvent;
 import dev.hypha.testkit.internal.mix.CallHistory;
 import dev.hypha.testkit.internal.mix.Checker;
@@ -54,12 +57,25 @@ public final class Scenario implements Callable<Integer> {
     /// @return the number of calls
     @Override
     public Integer call() throws InterruptedException {
+        try {
+            return run();
+        } finally {
+            NodeFolder.closeAll();
+            Disks.delete();
+        }
+    }
+
+    private int run() throws InterruptedException {
         trace.add(mix::toString);
         trace.add(cluster.shape::toString);
         MixHost.install(journal);
         cluster.startAll();
         Thread.sleep(25); // so the points of idle nodes are not new after a fault
 
+        if (!cluster.shape.mayRefuse() && random.nextInt(8) == 0) {
+            start(cluster.up().getLast(), new QueueChecks(cluster, random.split())::runOne)
+                    .join();
+        }
         if (mix.stressed().contains(Feature.COMPUTING)) {
             teachComputing();
         }
@@ -90,6 +106,7 @@ public final class Scenario implements Callable<Integer> {
         if (cluster.shape.grace().equals(Shape.AMPLE_GRACE) && cluster.hasAllProcesses()) {
             histories.values().forEach(this::checkGrace);
         }
+        checkFolders();
         checkBuffers();
         return (int) journal.events.stream()
                 .filter(each -> each.kind() == CallEvent.Kind.SPAWNED)
@@ -211,6 +228,15 @@ public final class Scenario implements Callable<Integer> {
                                 each.name, NodeBridge.of(each.node).held())
                                 .stream())
                         .toList());
+    }
+
+    private void checkFolders() {
+        for (NodeProcess each : cluster.up()) {
+            long left = Disks.filesOf(each.name, TaskFolder.FOLDERS);
+            if (left > 0) {
+                trace.violated(Invariant.NOTHING_HELD, "files of attempts", each.name + " has " + left);
+            }
+        }
     }
 
     /// An open connection keeps some buffers, so they are counted when all have ended.

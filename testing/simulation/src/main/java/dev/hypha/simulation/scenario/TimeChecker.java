@@ -48,6 +48,7 @@ final class TimeChecker {
     void check() {
         runs.forEach(this::checkBans);
         runs.forEach(this::checkTimeLimit);
+        workers.forEach(this::checkSlots);
         for (CallHistory call : calls.values()) {
             checkDeadline(call);
             if (!journal.around(call, calls).any(Trouble.SILENCE, Trouble.BROKEN_CONNECTION, Trouble.CUT_OFF)) {
@@ -58,6 +59,7 @@ final class TimeChecker {
             if (Set.of(Trouble.CLOSED_CALLER).containsAll(journal.incidents.during(call))
                     && !call.plan().has(Feature.KEYS)) {
                 checkWait(call);
+                checkRetryPauses(call);
             }
         }
     }
@@ -68,6 +70,40 @@ final class TimeChecker {
             boolean exempt = run.call.plan().has(ban.kind() == Trouble.FENCE ? Feature.RETRIES : Feature.NON_BLOCKING);
             if (!exempt && ban.process().equals(run.process) && spawned > ban.fromNanos() && run.from < ban.toNanos()) {
                 trace.violated(run.call.violates(Invariant.ADMISSION, "started in spite of a " + ban.kind()));
+            }
+        }
+    }
+
+    /// Counts only the functions that keep their slots for as long as they run.
+    private void checkSlots(NodeProcess worker) {
+        List<Run> there = runs.stream()
+                .filter(run -> run.process.equals(worker.name))
+                .filter(run -> Stream.of(Feature.NESTED, Feature.CHANNELS, Feature.NON_BLOCKING, Feature.STUBBORN)
+                        .noneMatch(run.call.plan()::has))
+                .filter(run -> !run.call.plan().isWriter())
+                .toList();
+        for (Run run : there) {
+            if (there.stream()
+                            .filter(other -> other.from <= run.from && run.from < other.to)
+                            .count()
+                    > worker.slots) {
+                trace.violated(run.call.violates(Invariant.ADMISSION, "started without a free slot"));
+            }
+        }
+    }
+
+    private void checkRetryPauses(CallHistory call) {
+        for (CallEvent thrown : call.all(Kind.THROWS)) {
+            long earliest = thrown.nanos()
+                    + call.plan()
+                            .retryPolicy()
+                            .pauseBefore(thrown.attempt() + 1)
+                            .toNanos();
+            if (call.all(Kind.STARTED).stream()
+                    .anyMatch(next -> next.task().equals(thrown.task())
+                            && next.attempt() == thrown.attempt() + 1
+                            && next.nanos() < earliest)) {
+                trace.violated(call.violates(Invariant.PAUSES, "was retried before its pause"));
             }
         }
     }

@@ -22,6 +22,7 @@ public final class SerialExecutor extends ScheduledThreadPoolExecutor {
     private final Scheduler scheduler = Scheduler.current();
     private final NavigableSet<Task> tasks = new TreeSet<>();
     private final Thread thread;
+    private final boolean mayWait;
     private long tasksMade;
     private boolean idle;
     private boolean closed;
@@ -55,13 +56,25 @@ public final class SerialExecutor extends ScheduledThreadPoolExecutor {
 
     /// Starts the thread.
     public SerialExecutor(int threads, ThreadFactory factory) {
-        super(0);
+        this(factory, false);
         if (threads != 1) {
             throw new IllegalArgumentException("only timers with 1 thread are simulated, not with " + threads);
         }
+    }
+
+    private SerialExecutor(ThreadFactory factory, boolean mayWait) {
+        super(0);
+        this.mayWait = mayWait;
         thread = factory.newThread(this::runTasks);
-        Threads.forbidWaiting(thread);
+        if (!mayWait) {
+            Threads.forbidWaiting(thread);
+        }
         Threads.start(thread);
+    }
+
+    /// Makes one whose tasks may block, and that drops those which come after its end.
+    static SerialExecutor thatMayWait(ThreadFactory factory) {
+        return new SerialExecutor(factory, true);
     }
 
     /// Whether the calling thread is this one.
@@ -92,7 +105,7 @@ public final class SerialExecutor extends ScheduledThreadPoolExecutor {
             scheduler.trace().threw("a timer or an event loop", e);
         }
         long nanos = scheduler.nanos() - start;
-        if (nanos > TASK_NANOS_MAX) {
+        if (nanos > TASK_NANOS_MAX && !mayWait) {
             scheduler
                     .trace()
                     .violated(
@@ -104,7 +117,9 @@ public final class SerialExecutor extends ScheduledThreadPoolExecutor {
 
     @Override
     public ScheduledFuture<?> schedule(Runnable action, long time, TimeUnit unit) {
-        if (closed) {
+        if (closed && mayWait) {
+            return new Task(0, action);
+        } else if (closed) {
             throw new RejectedExecutionException(thread.getName() + " has ended");
         }
         Task task = new Task(scheduler.nanos() + Math.clamp(unit.toNanos(time), 0, Long.MAX_VALUE / 2), action);

@@ -30,10 +30,13 @@ final class FailureCauses {
             case "TimedOut" -> mayTimeOut(plan);
             case "Cancelled" ->
                 plan.mayBeStopped() || around.any(CUT_OFF) || (plan.has(Feature.KEYS) && around.any(BROKEN_CONNECTION));
-            // Losses alone do not use up four attempts, as the third one poisons the call.
+            // Losses alone do not use up four attempts, as the third one poisons a call that makes no progress.
             case "Lost" ->
                 around.any(BROKEN_CONNECTION, CUT_OFF)
-                        && (mayGiveUp || plan.throwsIn(1) || plan.has(Feature.FEW_ATTEMPTS));
+                        && (mayGiveUp
+                                || plan.throwsIn(1)
+                                || plan.has(Feature.FEW_ATTEMPTS)
+                                || plan.has(Feature.CHECKPOINTS));
             case "Poisoned" -> around.any(BROKEN_CONNECTION, CUT_OFF);
             case "NotStarted", "Unplaceable", "Moved" ->
                 around.any(NO_WORKER, CUT_OFF, TAINT)

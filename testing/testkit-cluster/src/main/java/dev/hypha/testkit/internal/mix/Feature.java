@@ -55,7 +55,9 @@ public enum Feature {
     /// Its caller overwrites the argument after `spawn`.
     CHANGED_ARGUMENTS(2),
     /// It is a slow call of a scope that speculates, and so may get a copy.
-    SPECULATION(4);
+    SPECULATION(4),
+    /// Its argument and its result are files, if the [MixHost] has a folder for them.
+    FILES(3);
 
     /// One call in so many has it, unless the mix stresses it.
     final int oneIn;
@@ -67,7 +69,7 @@ public enum Feature {
     /// Few mixes have what takes much time. Most sleep, as calls would otherwise hardly overlap.
     int percentOfMixes() {
         return switch (this) {
-            case LONG, STUBBORN, LARGE_RESULTS, SPECULATION -> 8;
+            case LONG, STUBBORN, LARGE_RESULTS, SPECULATION, FILES -> 8;
             case SLEEPING -> 80;
             default -> 45;
         };

@@ -14,6 +14,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /// One run of a function of the mix.
 final class FunctionRun {
+    /// Set in each run, where it would reach the threads of its children if they inherited it.
+    private static final ThreadLocal<String> INHERITED = new InheritableThreadLocal<>();
+
     private final TaskContext task = TaskContext.current();
     private final Plan plan;
     private final Reporter reporter;
@@ -42,6 +45,7 @@ final class FunctionRun {
         reporter.tell(
                 Kind.STARTED,
                 restored.map(step -> "from checkpoint " + step.attempt()).orElse(""));
+        checkInheritance();
         try {
             work();
             if (plan.throwsIn(task.attempt())) {
@@ -56,6 +60,17 @@ final class FunctionRun {
         } finally {
             reporter.tell(Kind.ENDED);
         }
+    }
+
+    private void checkInheritance() {
+        reporter.require(INHERITED.get() == null, Invariant.INHERITANCE, "its thread has inherited a value");
+        if (Thread.currentThread().isVirtual() && plan.has(Feature.NESTED)) { // a pooled thread would keep it
+            INHERITED.set(plan.name());
+        }
+        reporter.require(
+                task.remaining().isPresent() == FailureCauses.mayTimeOut(plan),
+                Invariant.INHERITANCE,
+                "its time is not that of its own limits and its ancestors' deadlines");
     }
 
     private void work() throws InterruptedException {

@@ -4,7 +4,8 @@ package dev.hypha.testkit.internal.mix;
 public enum Invariant {
     /// Each call gets one outcome, which never changes.
     ONE_OUTCOME,
-    /// Arguments arrive as they were at `spawn`, results as they were returned, a channel's bytes as they were written.
+    /// Arguments arrive as they were at `spawn`, results as they were returned, files and a channel's bytes as they
+    /// were written.
     VALUES,
     /// An attempt starts at most once, and there are no more attempts than allowed.
     AT_MOST_ONCE,
@@ -27,8 +28,16 @@ public enum Invariant {
     STOPPING,
     /// A checkpoint that was made before the function threw reaches the next attempt.
     CHECKPOINTS,
-    /// A node starts no call that its resources, its taints or its fence forbid.
+    /// A node starts no call that its slots, its resources, its taints or its fence forbid.
     ADMISSION,
+    /// Higher priorities start first, programs take turns, and the calls of each start as they were spawned.
+    ORDER,
+    /// Parents count for the limit of their function, and yet hold back neither their descendants nor a barrier.
+    TREES,
+    /// A child has the deadline of its parent, and nothing of its thread.
+    INHERITANCE,
+    /// A retry comes no sooner than its policy says, and a scope starts no more calls than its rate allows.
+    PAUSES,
     /// No thread throws, and no error is logged.
     NO_ERRORS
 }

@@ -1,13 +1,18 @@
 package dev.hypha.testkit.internal.mix;
 
 import dev.hypha.Call;
+import dev.hypha.DataFile;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
+import dev.hypha.NodeInfo;
 import dev.hypha.Outcome;
 import dev.hypha.TaskId;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.testkit.internal.mix.CallEvent.Kind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -60,6 +65,11 @@ public final class MixCaller {
             call = MixFunctionsCalls.inline(seed, name);
         } else if (plan.has(Feature.COMPUTING)) {
             call = MixFunctionsCalls.computing(seed, name);
+        } else if (plan.has(Feature.FILES) && Reporter.host().folder().isPresent()) {
+            DataFile input = fileWith(argument, name);
+            call = plan.has(Feature.RETRIES)
+                    ? MixFunctionsCalls.convertsAgain(seed, name, input)
+                    : MixFunctionsCalls.converts(seed, name, input);
         } else if (plan.has(Feature.RETRIES)) {
             call = MixFunctionsCalls.idempotent(seed, name, argument);
         } else if (plan.has(Feature.POOLED)) {
@@ -72,6 +82,15 @@ public final class MixCaller {
             call = MixFunctionsCalls.immutable(seed, name);
         }
         return new Spawn<>(new Reporter(plan, node, "", 0), plan.applyTo(call), argument).start();
+    }
+
+    private static DataFile fileWith(byte[] content, String call) {
+        try {
+            return DataFile.of(
+                    Files.write(Reporter.host().folder().orElseThrow().resolve(call.replace('/', '-')), content));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private final class Spawn<R> {
@@ -158,9 +177,11 @@ public final class MixCaller {
             Reporter ofTask = reporter.of(handle.id());
             switch (handle.outcome()) {
                 case Outcome.Success<R>(var value) -> {
-                    boolean right = value instanceof byte[] bytes
-                            ? Arrays.equals(bytes, plan.result())
-                            : plan.name().equals(value);
+                    boolean right = switch (value) {
+                        case byte[] bytes -> Arrays.equals(bytes, plan.result());
+                        case DataFile file -> hasResult(file);
+                        case null, default -> plan.name().equals(value);
+                    };
                     ofTask.require(right, Invariant.VALUES, "the result is not the function's");
                     ofTask.tell(Kind.SUCCEEDED);
                 }
@@ -168,6 +189,17 @@ public final class MixCaller {
                     ofTask.tell(
                             failure.mayHaveRun() ? Kind.FAILED : Kind.FAILED_UNRUN,
                             failure.getClass().getSimpleName() + " " + failure.code() + " " + failure.message());
+            }
+        }
+
+        /// The files of a result last only as long as its scope, its parent or its runtime.
+        private boolean hasResult(DataFile file) {
+            try {
+                return Arrays.equals(Files.readAllBytes(file.path()), plan.result());
+            } catch (IOException | IllegalStateException e) {
+                return plan.has(Feature.SCOPES)
+                        || plan.parent().isPresent()
+                        || runtime.self().state() != NodeInfo.State.ACTIVE;
             }
         }
 

@@ -1,7 +1,11 @@
 package dev.hypha.testkit.internal.mix;
 
+import dev.hypha.DataFile;
+import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.annotations.Threads;
+import java.io.IOException;
+import java.nio.file.Files;
 
 /// The functions of the mix. They differ in their signatures and traits, which choose paths in the runtime.
 public final class MixFunctions {
@@ -38,6 +42,17 @@ public final class MixFunctions {
     @DistributedFunction(threads = Threads.POOLED)
     static byte[] pooled(long seed, String call, byte[] argument) throws InterruptedException {
         return mutable(seed, call, argument);
+    }
+
+    @DistributedFunction
+    static DataFile converts(long seed, String call, DataFile input) throws IOException, InterruptedException {
+        byte[] result = mutable(seed, call, Files.readAllBytes(input.path()));
+        return DataFile.of(Files.write(TaskContext.current().folder().resolve("result"), result));
+    }
+
+    @DistributedFunction(idempotent = true, checkpoint = Step.class)
+    static DataFile convertsAgain(long seed, String call, DataFile input) throws IOException, InterruptedException {
+        return converts(seed, call, input);
     }
 
     @DistributedFunction(idempotent = true, checkpoint = Step.class)

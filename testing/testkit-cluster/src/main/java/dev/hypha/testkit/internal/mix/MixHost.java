@@ -1,6 +1,8 @@
 package dev.hypha.testkit.internal.mix;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /// What the mix needs of the JVM that it runs in. Any thread may call it, also an interrupted one or an event loop.
 public interface MixHost {
@@ -11,6 +13,11 @@ public interface MixHost {
 
     /// Keeps an event of the mix that has a seed.
     void record(long seed, CallEvent event);
+
+    /// Returns a folder for the files of callers, if the nodes can carry files.
+    default Optional<Path> folder() {
+        return Optional.empty();
+    }
 
     /// Keeps a processor busy, and ignores interrupts.
     default void compute(Duration time) {

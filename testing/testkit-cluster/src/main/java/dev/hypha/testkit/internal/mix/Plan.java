@@ -8,6 +8,7 @@ import static dev.hypha.testkit.internal.mix.Feature.COMPUTING;
 import static dev.hypha.testkit.internal.mix.Feature.DEADLINES;
 import static dev.hypha.testkit.internal.mix.Feature.DETACHED;
 import static dev.hypha.testkit.internal.mix.Feature.FEW_ATTEMPTS;
+import static dev.hypha.testkit.internal.mix.Feature.FILES;
 import static dev.hypha.testkit.internal.mix.Feature.KEYS;
 import static dev.hypha.testkit.internal.mix.Feature.LARGE_ARGUMENTS;
 import static dev.hypha.testkit.internal.mix.Feature.LARGE_RESULTS;
@@ -93,6 +94,12 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         drawn.remove(drawn.contains(RETRIES) ? COMPUTING : CHECKPOINTS);
         if (drawn.contains(COMPUTING)) {
             drawn.removeAll(EnumSet.of(SLEEPING, LONG, LARGE_ARGUMENTS, LARGE_RESULTS, CHANGED_ARGUMENTS));
+        }
+        if (drawn.contains(COMPUTING)
+                || drawn.contains(KEYS)
+                || drawn.contains(DETACHED)
+                || drawn.contains(SPECULATION)) {
+            drawn.remove(FILES);
         }
         return new Plan(mix, name, drawn);
     }
@@ -187,6 +194,16 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         return has(FEW_ATTEMPTS) ? 2 : has(RETRIES) ? 4 : 1;
     }
 
+    /// Returns its policy with [Feature#RETRIES].
+    public RetryPolicy retryPolicy() {
+        return new RetryPolicy(attempts(), moment("pause"), Duration.ofMillis(100));
+    }
+
+    /// Whether it writes to the channel of its parent.
+    public boolean isWriter() {
+        return name.endsWith(WRITER);
+    }
+
     boolean throwsIn(int attempt) {
         return has(RETRIES) && attempt <= number("failures", has(FEW_ATTEMPTS) ? 5 : 3);
     }
@@ -216,7 +233,7 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
     <R> Call<R> applyTo(Call<R> plain) {
         Call<R> call = has(RESOURCES) ? plain.on(Placement.ANY.requiring(Mix.RESOURCE, 1)) : plain;
         if (has(RETRIES)) {
-            RetryPolicy retries = new RetryPolicy(attempts(), moment("pause"), Duration.ofMillis(100));
+            RetryPolicy retries = retryPolicy();
             call = has(TIME_LIMITS) ? call.retrying(retries.evenAfterTimeout()) : call.retrying(retries);
         }
         call = has(TIME_LIMITS) ? call.timeLimit(timeLimit()) : call;
