@@ -24,8 +24,8 @@ public final class FullHeapExit {
     private static final int LOOKS_PER_PATIENCE = 10;
     private static final int PROBE_BYTES = 16 << 10;
 
-    /// One pause, however long, and a process that was suspended are no full heap.
-    private static final int COLLECTIONS_MIN = 4;
+    /// One pause, however long, falls into one look, and so does a time in which the process was suspended.
+    private static final int FAILED_LOOKS_MIN = 4;
 
     private static final int PAUSED_PERIODS_MAX = 6;
     private static final double PAUSED_SHARE = 0.9;
@@ -44,6 +44,8 @@ public final class FullHeapExit {
     private volatile boolean exits;
     private boolean endsWhenSlow;
     private int pausedPeriods;
+    private int failedLooks;
+    private long failingSinceNanos;
 
     /// @param what the process, such as `the node`
     /// @param remedy what its user can do
@@ -90,15 +92,15 @@ public final class FullHeapExit {
     private void watch() {
         Pauses pauses = new Pauses();
         Mark period = new Mark(pauses);
-        Mark allocation = new Mark(pauses);
+        Mark look = new Mark(pauses);
         byte[] seen = probe;
         while (!exits) {
             LockSupport.parkNanos(patienceNanos / LOOKS_PER_PATIENCE);
-            if (probe != seen) {
-                seen = probe;
-                allocation.set();
-            }
-            if (allocation.elapsedNanos() >= patienceNanos && allocation.collections() >= COLLECTIONS_MIN) {
+            byte[] latest = probe;
+            boolean findsNoMemory = findsNoMemory(latest != seen, look.collections(), System.nanoTime());
+            seen = latest;
+            look.set();
+            if (findsNoMemory) {
                 exits = true;
             } else if (period.elapsedNanos() >= patienceNanos) {
                 exits = endsWhenSlow && isTooSlow(period.pausedNanos(), period.elapsedNanos());
@@ -108,6 +110,16 @@ public final class FullHeapExit {
         LockSupport.unpark(writer);
         LockSupport.parkNanos(patienceNanos);
         Runtime.getRuntime().halt(exitCode);
+    }
+
+    /// Records a look, and returns whether the probe has failed for too long although the JVM kept collecting.
+    boolean findsNoMemory(boolean hasAllocated, long collections, long now) {
+        if (hasAllocated) {
+            failedLooks = 0;
+        } else if (collections > 0 && failedLooks++ == 0) {
+            failingSinceNanos = now;
+        }
+        return failedLooks >= FAILED_LOOKS_MIN && now - failingSinceNanos >= patienceNanos;
     }
 
     /// Records a period, and returns whether too many in a row were spent in pauses.

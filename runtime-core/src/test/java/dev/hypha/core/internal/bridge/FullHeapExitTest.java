@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.bridge;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import dev.hypha.testkit.internal.JvmCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -72,6 +74,22 @@ class FullHeapExitTest {
         try (ChildJvm process = JvmCommand.of(Leaking.class).options("-Xmx24m").start()) {
             assertHas(process.endsWith(4), "HYP-RUN-009 the test ends, as its heap of 2", "raise -Xmx");
         }
+    }
+
+    /// When it goes on, the watch may run before the probe, and see the collections from before.
+    @Test
+    void aProcessThatWasSuspendedGoesOn() {
+        FullHeapExit exit = exit();
+        long minute = Duration.ofMinutes(1).toNanos();
+        assertFalse(exit.findsNoMemory(false, 9, 0));
+        assertFalse(exit.findsNoMemory(false, 9, minute));
+        assertFalse(exit.findsNoMemory(true, 9, minute + 1));
+
+        assertEquals(
+                List.of(false, false, false, true),
+                Stream.of(2, 3, 4, 5)
+                        .map(each -> exit.findsNoMemory(false, 1, each * minute))
+                        .toList());
     }
 
     @Test
