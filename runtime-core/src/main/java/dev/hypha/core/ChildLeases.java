@@ -1,7 +1,5 @@
 package dev.hypha.core;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import dev.hypha.Failure;
 import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.bridge.MissingChild;
@@ -79,6 +77,11 @@ final class ChildLeases implements ChildGate<Execution> {
             return true;
         }
         Optional<ChildSupply.Grant> grant = supply.lend(new CallOrder(call, owner));
+        if (grant.orElse(null) instanceof ChildSupply.Refusal refusal
+                && refusal.isTemporary()
+                && call.queuedBy().isStore()) {
+            return false; // it has no caller at which it could wait
+        }
         if (grant.isPresent()) {
             grants.put(call, grant.get());
             if (grant.get() instanceof ChildSupply.Lease lease) {
@@ -103,9 +106,11 @@ final class ChildLeases implements ChildGate<Execution> {
 
     /// Why a call that has left the queue cannot begin, or null.
     synchronized @Nullable Failure refusalOf(Execution call) {
-        return grants.get(call) instanceof ChildSupply.Refusal(var why)
-                ? MissingChild.mark(Relay.ofThisNode(why, call), call.id())
-                : null;
+        if (!(grants.get(call) instanceof ChildSupply.Refusal(var why, var isTemporary))) {
+            return null;
+        }
+        Failure.Threw failure = MissingChild.mark(Relay.ofThisNode(why, call), call.id());
+        return isTemporary ? MissingChild.markTemporary(failure) : failure;
     }
 
     /// Hands a running call what was reserved for it, or else what is ready now. If nothing is, a child starts.
@@ -149,13 +154,6 @@ final class ChildLeases implements ChildGate<Execution> {
         @Override
         public Set<Integer> heldUnits(String resource) {
             return units.heldOutsideChildren(call, resource);
-        }
-
-        @Override
-        public boolean isImpatient() {
-            long deadline = call.deadlineNanos();
-            return call.demands().rejecting()
-                    || (deadline != 0 && deadline - System.nanoTime() < MILLISECONDS.toNanos(call.ageMillis()));
         }
 
         @Override

@@ -137,6 +137,9 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
         if (source instanceof LocalExecution && failure instanceof Failure.Rejected && call.hasKey()) {
             search.capacityPromised();
         }
+        if (MissingChild.isTemporary(failure, call.id())) {
+            search.childPromised();
+        }
         goElsewhere(why);
     }
 

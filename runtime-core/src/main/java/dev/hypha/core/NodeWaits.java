@@ -71,13 +71,16 @@ final class NodeWaits {
         return call.extras().search().startOrContinueWait(node.options().placementTimeout(), drain);
     }
 
-    /// A call that all nodes have refused waits if one has promised it capacity. A child gives up at last, because
-    /// its own ancestors may hold the memory that it needs.
+    /// A call that all nodes have refused waits if one has promised it capacity or a child process. A nested call
+    /// stops waiting for capacity at last, because its own ancestors may hold the memory that it needs. A call with
+    /// a deadline stops waiting for a process in time to report the cause.
     static Optional<WaitReason> forCapacity(SpawnedCall<?> call) {
         int waits = call.known().waits().capacityWaits();
-        if (!call.known().search().expectsCapacity()
-                || call.call().placement().rejecting()
-                || (call.parentExecution() != null && waits >= CHILD_CAPACITY_WAITS_MAX)) {
+        NodeSearch search = call.known().search();
+        boolean awaitsRoom =
+                search.expectsCapacity() && (call.parentExecution() == null || waits < CHILD_CAPACITY_WAITS_MAX);
+        boolean awaitsProcess = search.expectsChild() && !call.known().hasUsedHalfOfItsTime();
+        if (!(awaitsRoom || awaitsProcess) || call.call().placement().rejecting()) {
             return Optional.empty();
         }
         long pause = CAPACITY_PAUSE_NANOS << Math.min(waits, CAPACITY_DOUBLINGS_MAX);

@@ -48,7 +48,7 @@ record Relay(Execution task) implements RelayedCall {
                 case ChildSupply.Lease lease -> {
                     return lease;
                 }
-                case ChildSupply.Refusal(var why) -> throw endWith(why);
+                case ChildSupply.Refusal(var why, var _) -> throw endWith(why);
                 case null -> Thread.sleep(CHILD_LOOK_PERIOD);
             }
         }

@@ -3,9 +3,7 @@ package dev.hypha.core;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.RetryDecision;
-import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.scheduling.SuspectGroup;
-import dev.hypha.core.internal.support.TimeLimit;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -46,12 +44,9 @@ final class SuspectCalls {
             SpawnedCall<?> call, Function<Set<NodeId>, @Nullable Destination> choosing) {
         long now = System.nanoTime();
         Group group = groupOf(call);
-        SpawnExtras more = call.known();
         unplace(call);
         @Nullable Destination chosen = choosing.apply(group.nodes.occupied(now));
-        if (chosen == null
-                && more.deadlineNanos() != 0
-                && more.deadlineNanos() - now < TimeLimit.saturatedNanos(more.timeout()) / 2) {
+        if (chosen == null && call.known().hasUsedHalfOfItsTime()) {
             chosen = choosing.apply(Set.of());
         }
         if (chosen != null && !call.isDone()) {

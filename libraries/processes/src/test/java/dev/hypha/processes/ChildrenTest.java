@@ -252,7 +252,7 @@ class ChildrenTest {
         try (Nodes nodes = Nodes.start(1, folder, "processes.retry-time=5m", new ClusterSetup.None())) {
             List<JoinHandle<Long>> calls = nodes.spawnAll(300, _ -> MODEL);
             Await.until(() -> nodes.ended("start_failed") >= 3);
-            Await.until(() -> Nodes.failureOf(nodes.spawn(MODEL.within(Duration.ofMillis(600))))
+            Await.until(() -> Nodes.failureOf(nodes.spawn(MODEL.within(Duration.ofSeconds(2))))
                     .message()
                     .contains("no weights"));
             Files.delete(broken);

@@ -24,9 +24,6 @@ public interface ChildSupply {
         /// The units of a resource that other calls hold, and not by a child that keeps them.
         Set<Integer> heldUnits(String resource);
 
-        /// Whether the call has waited for half of its time, or does not want to wait at all.
-        boolean isImpatient();
-
         /// The result may be kept, and may take long.
         Supplier<RelayedCall.Code> code();
 
@@ -47,7 +44,9 @@ public interface ChildSupply {
     }
 
     /// The node has no such child, and cannot start one. The call goes to another node, if there is one.
-    record Refusal(Failure.Threw why) implements Grant {}
+    ///
+    /// @param isTemporary whether the call should wait for a later start if all nodes refuse it
+    record Refusal(Failure.Threw why, boolean isTemporary) implements Grant {}
 
     /// Returns nothing if the call has to wait.
     Optional<Grant> lend(Order order);

@@ -19,6 +19,7 @@ public final class NodeSearch {
 
     private volatile Failure lastRefusal = NOT_PLACED;
     private volatile boolean isCapacityPromised;
+    private volatile boolean isChildPromised;
     private volatile boolean hasNodeLeft;
     private volatile @Nullable NodeId nextNode;
 
@@ -49,6 +50,11 @@ public final class NodeSearch {
         isCapacityPromised = true;
     }
 
+    /// Records that a refusing node will try again to start a child process for the call.
+    public void childPromised() {
+        isChildPromised = true;
+    }
+
     /// Records that the call has come back from a node.
     ///
     /// @param nodeLeaves whether that is because the node drains or was lost, and another one may replace it
@@ -66,6 +72,7 @@ public final class NodeSearch {
         nextRound();
         hasNodeLeft = false;
         isCapacityPromised = false;
+        isChildPromised = false;
     }
 
     /// Gives the next wait for a node the whole timeout.
@@ -126,6 +133,10 @@ public final class NodeSearch {
 
     public boolean expectsCapacity() {
         return isCapacityPromised;
+    }
+
+    public boolean expectsChild() {
+        return isChildPromised;
     }
 
     public boolean expectsSuccessor() {

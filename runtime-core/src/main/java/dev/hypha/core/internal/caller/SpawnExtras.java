@@ -93,6 +93,10 @@ public final class SpawnExtras {
         return timeout;
     }
 
+    public boolean hasUsedHalfOfItsTime() {
+        return deadlineNanos != 0 && deadlineNanos - System.nanoTime() < TimeLimit.saturatedNanos(timeout) / 2;
+    }
+
     // ---- placing
 
     /// The wait for the rate of the scope, if the current attempt has yet to pass one.

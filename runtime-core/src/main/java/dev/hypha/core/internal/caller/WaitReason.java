@@ -35,6 +35,7 @@ public sealed interface WaitReason {
     /// because that node may be back already, and then no new view follows.
     record Successor(long pauseNanos) implements WaitReason {}
 
-    /// A node will accept the call when it has the memory for its arguments, its unit, or room for its key.
+    /// A node will accept the call when it has the memory for its arguments, its unit, room for its key, or a child
+    /// process.
     record Capacity(long pauseNanos) implements WaitReason {}
 }

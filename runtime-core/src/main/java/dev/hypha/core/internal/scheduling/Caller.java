@@ -43,6 +43,10 @@ public final class Caller {
         return id;
     }
 
+    public boolean isStore() {
+        return kind == Kind.STORE;
+    }
+
     boolean isRemote() {
         return kind == Kind.PEER || kind == Kind.OLDER_PEER;
     }

@@ -19,11 +19,15 @@ final class FailedStarts {
 
     private static final Duration AWAITED_PAUSE_MAX = Duration.ofSeconds(5);
 
+    /// Longer than a pause. If no call has needed a child for so long, the next failure may have another cause.
+    private static final Duration REMEMBERED = Duration.ofMinutes(1);
+
     private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30), new Random());
     private final String className;
     private final Duration patience;
     private int count;
     private long firstNanos;
+    private TimeLimit remembered = TimeLimit.NONE;
     private @Nullable Pause last;
 
     /// @param isAwaited whether calls wait for its end
@@ -38,22 +42,16 @@ final class FailedStarts {
     /// @param tookLong whether another try would keep calls waiting too long
     synchronized void add(Failure.Threw failure, boolean tookLong) {
         long now = System.nanoTime();
-        boolean beginsAnew = count++ == 0 || (last != null && isLongOver(last.time, now));
-        firstNanos = beginsAnew ? now : firstNanos;
+        firstNanos = count++ == 0 ? now : firstNanos;
         if ((tookLong || count > WITHOUT_PAUSE) && pause().isEmpty()) {
             boolean isAwaited = !tookLong && Duration.ofNanos(now - firstNanos).compareTo(patience) < 0;
-            if (isAwaited && (beginsAnew || last == null)) {
+            if (isAwaited && last == null) {
                 warn(failure);
             }
             Duration time = backoff.next();
             boolean isCut = isAwaited && time.compareTo(AWAITED_PAUSE_MAX) > 0;
             last = new Pause(failure, TimeLimit.of(isCut ? AWAITED_PAUSE_MAX : time), isAwaited);
         }
-    }
-
-    /// Whether no call has needed a child since a pause, so that a failure now may have another cause.
-    private boolean isLongOver(TimeLimit pause, long now) {
-        return Duration.ofNanos(now - pause.untilNanos()).compareTo(patience) > 0;
     }
 
     private void warn(Failure.Threw failure) {
@@ -75,6 +73,10 @@ final class FailedStarts {
 
     /// How many children may be starting now.
     synchronized int allowed(int wanted) {
+        if (count > 0 && remembered.isOver()) {
+            clear();
+        }
+        remembered = TimeLimit.of(REMEMBERED);
         return pause().isPresent() ? 0 : count > 0 ? 1 : wanted;
     }
 

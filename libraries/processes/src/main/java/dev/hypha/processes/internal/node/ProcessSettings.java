@@ -18,8 +18,10 @@ record ProcessSettings(
         Duration retryTime,
         Duration closeTimeout,
         NodeInfo node) {
-    /// Stands in for the key in a `LocalRuntime`, which has no configuration.
+    /// These stand in for their keys in a `LocalRuntime` and under `hypha run`, which have no configuration.
     private static final String ENABLED_PROPERTY = "hypha.processes.enabled";
+
+    private static final String RETRY_TIME_PROPERTY = "hypha.processes.retry-time";
 
     static ProcessSettings of(NodeBridge node) {
         Function<DeclaredKey, String> values = key -> node.settings().getOrDefault(key.text(), key.defaultText());
@@ -34,7 +36,7 @@ record ProcessSettings(
                         .getOrDefault(ProcessesLibrary.FOLDER.text(), System.getProperty("java.io.tmpdir"))),
                 Durations.parse(values.apply(ProcessesLibrary.IDLE_TIMEOUT)),
                 Durations.parse(values.apply(ProcessesLibrary.START_TIMEOUT)),
-                Durations.parse(values.apply(ProcessesLibrary.RETRY_TIME)),
+                Durations.parse(System.getProperty(RETRY_TIME_PROPERTY, values.apply(ProcessesLibrary.RETRY_TIME))),
                 Durations.parse(values.apply(ProcessesLibrary.CLOSE_TIMEOUT)),
                 self);
     }

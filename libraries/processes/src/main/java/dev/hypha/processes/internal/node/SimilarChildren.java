@@ -51,25 +51,23 @@ final class SimilarChildren implements ChildKind<FunctionProcess> {
                 .toList();
     }
 
-    /// While starts fail, calls wait for a child that works or may yet start. They are refused when the node has
-    /// tried for long enough, or if they would otherwise time out without learning the cause.
+    /// While starts fail, calls wait for a child that works or may yet start. Without one, they are refused.
     Optional<ChildSupply.Grant> lend(ChildSupply.Order order) {
         Optional<FunctionProcess> child = service.pool.lend(this, order::heldUnits);
         if (child.isPresent()) {
             return child.map(Reserved::new);
         }
         if (memoryBytes() > service.settings.budgetBytes()) { // the call would wait for ever
-            return Optional.of(new ChildSupply.Refusal(cannotStart("it takes " + MemorySizes.text(memoryBytes())
-                    + ", and the node has " + MemorySizes.text(service.settings.budgetBytes())
-                    + " for children; raise -D" + NeedResources.PROCESS_MEMORY)));
+            return Optional.of(new ChildSupply.Refusal(
+                    cannotStart("it takes " + MemorySizes.text(memoryBytes())
+                            + ", and the node has " + MemorySizes.text(service.settings.budgetBytes())
+                            + " for children; raise -D" + NeedResources.PROCESS_MEMORY),
+                    false));
         }
         // In this order, because a child that worked ends the pause before it leaves the pool.
         return service.pool.has(this)
                 ? Optional.empty()
-                : failedStarts
-                        .pause()
-                        .filter(it -> !it.isAwaited() || order.isImpatient())
-                        .map(it -> new ChildSupply.Refusal(it.cause()));
+                : failedStarts.pause().map(it -> new ChildSupply.Refusal(it.cause(), it.isAwaited()));
     }
 
     int prepare(ChildSupply.Order order, int wanted) {
