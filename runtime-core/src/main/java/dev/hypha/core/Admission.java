@@ -253,7 +253,7 @@ final class Admission implements ExecutionHost.Admitter {
     private boolean keepsTurn(Execution waiting) {
         return waiting.family().children().hasHadAny()
                 && waiting.place().isKnown()
-                && !waiting.queuedBy().equals(queue.store)
+                && !waiting.queuedBy().isStore()
                 && waiting.profile().countsParents();
     }
 

@@ -8,6 +8,7 @@ import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.caller.OpenCalls;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.caller.WaitReason;
+import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.RuntimeClosed;
@@ -129,7 +130,7 @@ final class Dispatcher {
             return;
         }
         if (parent != null) {
-            parent.profile().spawnsChild();
+            noteChild(parent, call);
         }
         TimeLimit limit = TimeLimit.of(options.timeout())
                 .orSooner(TimeLimit.until(parent == null ? 0 : parent.deadlineNanos()))
@@ -144,6 +145,12 @@ final class Dispatcher {
         } else {
             call.dispatch();
         }
+    }
+
+    private static void noteChild(Execution parent, SpawnedCall<?> child) {
+        BoundFunctions.@Nullable Entry function =
+                parent.unit.functions().get(child.call().function().id());
+        parent.profile().spawnsChild(function == null ? null : function.profile());
     }
 
     /// Places the current attempt of a call. Runs on the spawning thread the first time, and on virtual threads

@@ -401,10 +401,6 @@ abstract class Execution
 
     final Ticket<Execution> newTicket() {
         Ticket<Execution> made = new Ticket<>(this, profile(), queuedBy(), place(), priority(), sequence(), needs());
-        @Nullable Execution parent = parentHere();
-        if (parent != null && parent.host.equals(host)) {
-            made.isChildOf(parent.ticket);
-        }
         if (deadlineNanos() != 0) {
             made.dueIn(deadlineNanos() - System.nanoTime());
         }

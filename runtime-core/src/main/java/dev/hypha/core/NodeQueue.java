@@ -229,7 +229,7 @@ final class NodeQueue implements ExecutionHost.Grants {
         }
         synchronized (this) {
             try {
-                ticket.waitsForChildren();
+                ticket.waitsForChildren(System.nanoTime());
             } catch (OutOfMemoryError e) {
                 ticket.endTurn(System.nanoTime());
             }

@@ -102,7 +102,10 @@ class RetriesTableTest {
                 new Row(RAN, "no attempts are left", attempt(plain, true, 3, 0)),
                 new Row(RAN, "the caller's rules exclude it", attempt(THRICE.unless(_ -> true), true, 1, 0)),
                 new Row(List.of(givenUp), "a call that the function made was [given up](#nested-retries)", first),
-                new Row(List.of(LOST), "this is the third lost node", attempt(plain, true, 1, 3)),
+                new Row(
+                        List.of(LOST),
+                        "this is the third lost node without a new checkpoint",
+                        attempt(plain, true, 1, 3)),
                 new Row(List.of(MOVED), "the function is `idempotent`", attempt(plain, true, 3, 0)),
                 new Row(
                         List.of(Failure.TimedOut.atTimeLimit(Duration.ofSeconds(1), List.of())),

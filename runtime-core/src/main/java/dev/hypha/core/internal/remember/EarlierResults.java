@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// The results that a folder had when a scope last opened it. Each piece is read once for all scopes. Large results
-/// stay
-/// on the disk, and only their own bytes are read again when they are needed. Thread safe.
+/// stay on the disk, and only their own bytes are read again when they are needed. Thread safe.
 final class EarlierResults {
     private static final Logger LOG = NodeLog.of(EarlierResults.class);
     private static final int SMALL_BYTES = 256;

@@ -77,23 +77,25 @@ public final class ConcurrencyLimit {
         }
     }
 
-    /// Notes that a call waits for its children. It keeps its turn, because it keeps its memory.
-    synchronized void waitsForChildren(Ticket<?> ticket) {
-        if (ticket.turn != Turns.Place.LATE && ticket.hasTurn()) {
+    /// Notes that a call waits for its children. It keeps its turn, because it keeps its memory. But only its time
+    /// until now can show a queue: the rest depends on the size of its tree.
+    synchronized void waitsForChildren(Ticket<?> ticket, long now) {
+        if (ticket.beside > 0 && ticket.level == null) {
             holders.waitsForChildren(ticket);
+            times.add(now - ticket.beganNanos, ticket.beside, limit);
         }
     }
 
     /// Returns for how long the call has run; 0 if it gives its turn back before it began.
     synchronized long ended(Ticket<?> ticket, long now) {
-        boolean spansTree = ticket.level != null && holders.areRecursive();
+        boolean isParent = ticket.level != null;
         holders.ended(ticket, now);
         if (ticket.beside == 0) {
             return 0;
         }
         long nanos = now - ticket.beganNanos;
         deadlines.ended(ticket, times.hasQueued());
-        if (!spansTree) { // else its time shows the size of its tree, and no queue
+        if (!isParent) {
             times.add(nanos, ticket.beside, limit);
         }
         ticket.beganNanos = ticket.beside = 0;
@@ -145,8 +147,7 @@ public final class ConcurrencyLimit {
 
     /// More parents of children that queue would end no sooner, and no trial has shown what they take of the heap.
     private int mostForDeadlines() {
-        boolean childrenQueue = holders.haveParents() && (lastRule == LimitRule.CHILDREN_WAIT || queueElsewhere());
-        return childrenQueue ? heap.fitting() : heap.barelyFitting();
+        return lastRule == LimitRule.CHILDREN_WAIT ? heap.fitting() : heap.barelyFitting();
     }
 
     private boolean isSteady(long now) {
@@ -160,7 +161,7 @@ public final class ConcurrencyLimit {
     private boolean isUrgent(Ticket<?> ticket, long now) {
         boolean takeMemory = takeMemory() && heap.fitting() < holders.running() + function.waiting;
         long spare = deadlines.spareNanos(ticket, times, hasPrograms || heap.isTheirs(), takeMemory);
-        return now - ticket.arrivedNanos >= spare;
+        return now - ticket.arrivedNanos >= Math.min(spare, (ticket.timeoutNanos - holders.parentNanos()) / 4);
     }
 
     private boolean takeMemory() {
@@ -215,7 +216,6 @@ public final class ConcurrencyLimit {
         period.tick(function, processors, !hasRoom(), now);
         period.noteChildren(
                 function.childrenWait || (holders.areRecursive() && holders.haveParents() && readings.lacksCarriers()));
-        function.childrenWait = false;
         if (!period.isOver(now)) {
             return;
         }
@@ -269,6 +269,7 @@ public final class ConcurrencyLimit {
                 beyond > 0 ? limit : period.peak(),
                 !wasReached && function.waiting > 0,
                 holders.haveEnded(),
+                holders.keepEnding(now),
                 holders.areStarting(now) && function.computes() && readings.loadsClasses(function),
                 holders.areStarting(now) && function.isParent() && mayYetGrow(readings, now));
         LimitPeriod.Heap room = heap.estimate(limit, beyond, now);
@@ -277,7 +278,7 @@ public final class ConcurrencyLimit {
                 processors,
                 calls,
                 period.load(readings.programsOf(function)),
-                function.isParent() ? leastFitting.lower(room, times.recent(), now) : room,
+                function.isParent() ? leastFitting.lower(room, holders.parentNanos(), now) : room,
                 observeTimes(now));
     }
 

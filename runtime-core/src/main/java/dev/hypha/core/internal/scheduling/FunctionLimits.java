@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// The [ConcurrencyLimit]s of the functions whose calls run or wait on a node, as a condition of its [CallQueue].
 ///
@@ -19,9 +18,6 @@ public final class FunctionLimits<C> {
 
     /// So that one huge batch does not take all slots of a node that has the default number.
     private static final int STARTING_MAX = 1_000;
-
-    /// A longer chain repeats its functions.
-    private static final int ANCESTORS_MAX = 16;
 
     private final int processors;
     private final Readings readings;
@@ -85,8 +81,8 @@ public final class FunctionLimits<C> {
 
     void adjust(List<Line<C>> lines, long now) {
         for (Line<C> each : lines) {
-            if (waitsForMachine(each)) {
-                markAncestors(each.first());
+            if (isBottleneck(each)) {
+                each.key.function().holdUpParents();
             }
         }
         boolean someCompute = false;
@@ -97,24 +93,20 @@ public final class FunctionLimits<C> {
             each.limit.tick(readings, someCompute, now);
         }
         limited.removeIf(each -> !each.limit.isWatched);
-    }
-
-    /// Resources and a short heap are left out: their holders may wait for a parent that has not started.
-    private boolean waitsForMachine(Line<C> line) {
-        FunctionProfile function = line.key.function();
-        LimitReason reason = function.limit.state().reason();
-        return switch (line.obstacle) {
-            case PROCESSOR, SLOT, CHILD -> true;
-            case FUNCTION_LIMIT -> usesAllProcessors(function) || reason == LimitReason.PROGRAMS;
-            case NOT_READY, FILES, CONSENT, RESOURCES -> false;
-        };
-    }
-
-    private void markAncestors(Ticket<C> waiting) {
-        int left = ANCESTORS_MAX;
-        for (@Nullable Ticket<C> each = waiting.parent; each != null && left-- > 0; each = each.parent) {
-            each.function.childrenWait = true;
+        for (Line<C> each : lines) {
+            each.key.function().releaseParents();
         }
+    }
+
+    /// Whether more such calls would only wait too. Parents at their limit are no proof of that: in a recursion,
+    /// they would keep their own limit from growing.
+    private static boolean isBottleneck(Line<?> line) {
+        FunctionProfile function = line.key.function();
+        return switch (line.obstacle) {
+            case PROCESSOR, SLOT, CHILD, RESOURCES -> true;
+            case FUNCTION_LIMIT -> !function.isParent() && (function.computes() || !function.limit.isGrowing());
+            case NOT_READY, FILES, CONSENT -> false;
+        };
     }
 
     void warnIfHeld(Line<C> line, long now) {

@@ -3,7 +3,10 @@ package dev.hypha.core.internal.scheduling;
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /// What one node has learned about the processor time of a function's calls, which is called their work.
 ///
@@ -51,8 +54,11 @@ public final class FunctionProfile {
     long lastStartNanos;
     boolean hasWarned;
 
-    /// Whether this tick has found a descendant of its calls waiting for the machine.
+    /// Whether this tick has found calls waiting whose function descends from this one.
     boolean childrenWait;
+
+    /// The functions whose calls have spawned calls of this one on this node.
+    private final Set<FunctionProfile> parents = ConcurrentHashMap.newKeySet();
 
     /// Whether one of its calls has spawned a child.
     private volatile boolean isParent;
@@ -110,10 +116,35 @@ public final class FunctionProfile {
     }
 
     /// Notes that a call spawns a child.
-    public void spawnsChild() {
+    ///
+    /// @param child the function of that child; null if this node lacks it
+    public void spawnsChild(@Nullable FunctionProfile child) {
+        if (child != null && !child.parents.contains(this)) {
+            child.parents.add(this);
+        }
         if (!isParent) {
             quick.neverPileUp();
             isParent = true;
+        }
+    }
+
+    /// Tells the functions above this one, at any distance, that its calls wait.
+    void holdUpParents() {
+        for (FunctionProfile each : parents) {
+            if (!each.childrenWait) {
+                each.childrenWait = true;
+                each.holdUpParents();
+            }
+        }
+    }
+
+    /// Ends what [#holdUpParents] has told them.
+    void releaseParents() {
+        for (FunctionProfile each : parents) {
+            if (each.childrenWait) {
+                each.childrenWait = false;
+                each.releaseParents();
+            }
         }
     }
 

@@ -12,6 +12,7 @@ record LimitPeriod(int limit, int processors, Calls calls, Load load, Heap heap,
     /// @param peak the most that have run at once
     /// @param waitBelowLimit whether others have waited although the limit was not reached
     /// @param haveEnded whether one has ended since they began to pile up
+    /// @param keepEnding whether one has ended in the last second. Else they may be long jobs that run side by side
     /// @param loadClasses whether they compute, and one is loading classes before any has ended
     /// @param areFirstParents whether none has ended, and they may yet grow by what their children return
     record Calls(
@@ -21,6 +22,7 @@ record LimitPeriod(int limit, int processors, Calls calls, Load load, Heap heap,
             int peak,
             boolean waitBelowLimit,
             boolean haveEnded,
+            boolean keepEnding,
             boolean loadClasses,
             boolean areFirstParents) {
         /// In a new JVM one call loads a library while the others wait for it, and none has allocated what it needs.
@@ -34,7 +36,7 @@ record LimitPeriod(int limit, int processors, Calls calls, Load load, Heap heap,
     /// @param hadProcessor whether they have left a processor at some moment
     /// @param idleShare the part of the processors that they have recently left unused at the limit; 1 if they have
     ///     not computed
-    /// @param childrenWaited whether their descendants have mostly waited for the machine
+    /// @param childrenWaited whether their descendants have mostly waited in the queue
     record Load(boolean hadProcessor, double idleShare, boolean childrenWaited, Readings.Programs programs) {}
 
     /// How many calls the heap holds, by the [HeapShare].

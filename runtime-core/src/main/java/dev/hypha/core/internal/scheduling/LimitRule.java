@@ -27,8 +27,8 @@ enum LimitRule {
     PROCESSORS,
     /// If pooled calls use 90 % of the processors, it stays.
     POOLED_PROCESSORS,
-    /// If the calls that they have spawned wait for the processors or slots of this node, it stays, from eight calls
-    /// for each processor on.
+    /// If calls of their children's functions wait in this queue, it stays from eight calls for each processor on,
+    /// unless none has ended for a second.
     CHILDREN_WAIT,
     /// If the heap is short, but perhaps not because of the calls, it grows by an eighth to find out.
     HEAP_TRIAL,
@@ -54,7 +54,7 @@ enum LimitRule {
     /// A further pooled thread builds and keeps its own values, so it must gain this part of the processors.
     private static final double POOLED_IDLE_MIN = 0.1;
 
-    /// Parents may each run a long job, and then share the processors instead of following each other.
+    /// Fewer would leave processors idle whenever the children of some are elsewhere.
     private static final int PARENTS_PER_PROCESSOR = 8;
 
     private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
@@ -94,7 +94,9 @@ enum LimitRule {
                 when(calls.arePooled() && load.idleShare() < POOLED_IDLE_MIN, limit, LimitReason.PROCESSORS);
             case CHILDREN_WAIT ->
                 when(
-                        load.childrenWaited() && limit >= PARENTS_PER_PROCESSOR * period.processors(),
+                        load.childrenWaited()
+                                && calls.keepEnding()
+                                && limit >= PARENTS_PER_PROCESSOR * period.processors(),
                         limit,
                         LimitReason.PROCESSORS);
             case HEAP_TRIAL ->

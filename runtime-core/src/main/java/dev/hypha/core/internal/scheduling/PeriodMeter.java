@@ -16,7 +16,7 @@ final class PeriodMeter {
     private boolean computed;
     private long computingUntilNanos;
 
-    /// The ticks at which children of the calls waited for the machine, less those at which none did.
+    /// The ticks at which children of the calls waited in the queue, less those at which none did.
     private int childrenWaiting;
 
     /// It spans several periods.

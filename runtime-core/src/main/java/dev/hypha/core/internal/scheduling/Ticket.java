@@ -44,10 +44,6 @@ public final class Ticket<C> {
 
     State state = State.NEW;
 
-    /// The call that waits for this one, if it has a ticket of this queue.
-    @Nullable
-    Ticket<C> parent;
-
     /// The line in which it waits, or has waited.
     @Nullable
     Line<C> line;
@@ -124,10 +120,6 @@ public final class Ticket<C> {
         return new Ticket<>(call, function, caller, place, depthInLine, priority, other, needs);
     }
 
-    public void isChildOf(@Nullable Ticket<C> ticket) {
-        parent = ticket;
-    }
-
     public void dueIn(long nanos) {
         timeoutNanos = Math.max(1, nanos);
     }
@@ -152,8 +144,8 @@ public final class Ticket<C> {
     }
 
     /// Keeps its turn while it waits for its children, but lets deeper calls pass. It may be repeated.
-    public void waitsForChildren() {
-        function.limit.waitsForChildren(this);
+    public void waitsForChildren(long now) {
+        function.limit.waitsForChildren(this, now);
     }
 
     /// From which depth on waiting parents of its function hold it back.

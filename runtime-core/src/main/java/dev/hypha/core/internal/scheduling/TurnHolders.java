@@ -7,11 +7,14 @@ final class TurnHolders {
     /// For how long calls count as the first ones, if none ends.
     private static final long STARTING_NANOS = SECONDS.toNanos(10);
 
+    private static final long ENDING_NANOS = SECONDS.toNanos(1);
+
     private final WaitingParents parents = new WaitingParents();
     private int running;
     private int begun;
     private boolean haveEnded;
     private long silentSinceNanos;
+    private long parentNanos;
 
     /// Whether calls have started below parents of their own function.
     private boolean areRecursive;
@@ -33,6 +36,9 @@ final class TurnHolders {
 
     void ended(Ticket<?> ticket, long now) {
         running--;
+        if (ticket.level != null) {
+            parentNanos += (now - ticket.beganNanos - parentNanos) / (parentNanos == 0 ? 1 : 2);
+        }
         parents.remove(ticket);
         if (ticket.beside > 0) {
             begun--;
@@ -78,6 +84,15 @@ final class TurnHolders {
 
     boolean haveEnded() {
         return haveEnded;
+    }
+
+    boolean keepEnding(long now) {
+        return silenceNanos(now) < ENDING_NANOS;
+    }
+
+    /// The time of the last few parents, with their waits.
+    long parentNanos() {
+        return parentNanos;
     }
 
     /// For how long calls have run without an end.

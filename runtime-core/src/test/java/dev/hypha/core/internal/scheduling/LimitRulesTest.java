@@ -314,7 +314,7 @@ class LimitRulesTest {
     @Test
     @Of(LimitRule.CHILDREN_WAIT)
     void parentsOfChildrenThatWaitForProcessorsStayFew() {
-        worker.spawn(function, 300, new Spawns(new Function(), 20, new Computes(300)));
+        worker.spawn(function, 600, new Spawns(new Function(), 8, new Computes(30)));
         worker.pass(7_000);
         atMost(32, function.mostAtOnce);
     }

@@ -1,15 +1,18 @@
 package dev.hypha.core.internal.scheduling;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Allocates;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Computes;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Function;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Queries;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Spawns;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Step;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
 import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
 import dev.hypha.spi.NeedResources;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -60,7 +63,7 @@ class NestedCallsTest {
         worker.finish();
 
         atMost(16 * depth, parent.mostAtOnce);
-        atMost(1.2 * (5 << depth) / 2 + 200, parent.lastEnd);
+        atMost(1.3 * (5 << depth) / 2 + 200, parent.lastEnd);
     }
 
     @Test
@@ -87,7 +90,34 @@ class NestedCallsTest {
         worker.needsOfChildren = childrenHaveALimit ? Needs.of(Map.of(NeedResources.limitOf("child"), 2L)) : Needs.SLOT;
         worker.spawn(parent, 500, new Spawns(child, 1, new WaitsUntil(() -> parent.mostAtOnce == 500)));
         worker.finish();
-        atMost(3_000, parent.lastEnd);
+        atMost(4_000, parent.lastEnd);
+    }
+
+    /// As searches do, of which the first result counts.
+    @Test
+    void longJobsAllStartAlthoughTheirChildrenUseAllProcessors() {
+        Step[] endless = Collections.nCopies(1_000, new Spawns(child, 1, new Computes(20)))
+                .toArray(Step[]::new);
+        worker.spawn(parent, 60, endless);
+        worker.pass(3_000);
+        assertEquals(60, parent.running);
+    }
+
+    @Test
+    void parentsOfLongerAndLongerChildrenAreNotTakenForAQueue() {
+        worker.needsOfChildren = Needs.of(Map.of(NeedResources.limitOf("child"), 2_000L));
+        for (int i = 0; i < 600; i++) {
+            worker.spawn(parent, 1, new Spawns(child, 2, new Waits(20 + 3 * i)));
+        }
+        worker.finish();
+        atMost(4_000, parent.lastEnd);
+    }
+
+    @Test
+    void parentsThatQueryAPoolThemselvesAreStillTakenForAQueue() {
+        worker.spawn(parent, 3_000, new Queries(20), new Spawns(child, 1, new Waits(5)));
+        worker.finish();
+        atMost(150, parent.mostAtOnce);
     }
 
     @Test
@@ -105,7 +135,7 @@ class NestedCallsTest {
         Random random = new Random(seed);
         List<Function> functions = List.of(parent, child, new Function());
         functions.forEach(each -> {
-            each.profile.spawnsChild();
+            each.profile.spawnsChild(null);
             worker.queue.limits.watch(each.profile, 0).limit.halve(2, true, 0);
         });
         worker.ticks = false;

@@ -97,7 +97,6 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
                             0,
                             ++sequence,
                             needsOfChildren);
-            ticket.isChildOf(parent == null ? null : parent.ticket);
         }
     }
 
@@ -274,9 +273,9 @@ final class SimulatedWorker extends IgnoredEffects<SimulatedWorker.Call> impleme
     private boolean awaitChildren(Call parent, Spawns step) {
         if (advance(parent, 1) == 1) {
             parent.children = step.count();
-            parent.function.profile.spawnsChild();
+            parent.function.profile.spawnsChild(step.function().profile);
             spawn(parent, step.function(), step.count(), step.steps());
-            parent.ticket.waitsForChildren();
+            parent.ticket.waitsForChildren(now());
             queue.slots.giveBack();
         } else if (parent.children == 0) {
             queue.slots.takeAgain();

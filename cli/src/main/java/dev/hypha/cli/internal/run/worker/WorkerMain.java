@@ -62,6 +62,9 @@ public final class WorkerMain {
     /// The property with the seconds that calls get after SIGTERM.
     public static final String DRAIN_SECONDS = "hypha.run.drain-seconds";
 
+    /// The property that stands in for the key `slow-start`, as a worker has no configuration.
+    private static final String SLOW_START = "hypha.slow-start";
+
     /// The exit code after silence.
     public static final int DESERTED = 75;
 
@@ -198,6 +201,7 @@ public final class WorkerMain {
                 .listen(given.listen())
                 .advertise(new Endpoint.Tcp(given.address(), 0).toString())
                 .policy(RunPolicy.get())
+                .slowStart(!"false".equals(System.getProperty(SLOW_START)))
                 .setupsOnClassPath();
         given.settings().forEach(builder::setting);
         given.traits().labels().forEach(builder::label);
