@@ -11,6 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /// Ends a process of Hypha's own whose heap stays full, and says so. It would otherwise answer neither other nodes nor
 /// signals, and seem dead without a reason. The JVM need not throw an `OutOfMemoryError` that an [ErrorGuard] could
@@ -38,8 +39,8 @@ public final class FullHeapExit {
     /// Writes the message, so that a log that nobody reads does not prevent the exit.
     private final Thread writer = thread("hypha-heap-message").unstarted(this::write);
 
-    /// The last allocation that has succeeded. A field, so that the compiler keeps it.
-    private volatile byte[] probe = new byte[0];
+    /// The last allocation that has succeeded, until the watch has seen it.
+    private volatile byte @Nullable [] probe;
 
     private volatile boolean exits;
     private boolean endsWhenSlow;
@@ -84,7 +85,7 @@ public final class FullHeapExit {
             try {
                 probe = new byte[PROBE_BYTES];
             } catch (OutOfMemoryError e) {
-                // The watch sees that the probe is the old one.
+                // The watch finds no probe.
             }
         }
     }
@@ -93,12 +94,13 @@ public final class FullHeapExit {
         Pauses pauses = new Pauses();
         Mark period = new Mark(pauses);
         Mark look = new Mark(pauses);
-        byte[] seen = probe;
         while (!exits) {
             LockSupport.parkNanos(patienceNanos / LOOKS_PER_PATIENCE);
-            byte[] latest = probe;
-            boolean findsNoMemory = findsNoMemory(latest != seen, look.collections(), System.nanoTime());
-            seen = latest;
+            boolean hasAllocated = probe != null;
+            if (hasAllocated) {
+                probe = null;
+            }
+            boolean findsNoMemory = findsNoMemory(hasAllocated, look.collections(), System.nanoTime());
             look.set();
             if (findsNoMemory) {
                 exits = true;

@@ -36,6 +36,8 @@ sealed interface LimitState {
     /// @param gotError whether a call of this function got the error, and so was its likely cause
     record Overflowed(LimitReason reason, boolean gotError, long lastRaiseNanos) implements LimitState {}
 
+    /// The state after a rule has decided.
+    ///
     /// @param sinceNanos when the period began for which the reason was found
     default LimitState afterRule(LimitReason found, long sinceNanos) {
         return switch (this) {
