@@ -43,6 +43,7 @@ final class FailedStarts {
     synchronized void add(Failure.Threw failure, boolean tookLong) {
         long now = System.nanoTime();
         firstNanos = count++ == 0 ? now : firstNanos;
+        remembered = TimeLimit.of(REMEMBERED);
         if ((tookLong || count > WITHOUT_PAUSE) && pause().isEmpty()) {
             boolean isAwaited = !tookLong && Duration.ofNanos(now - firstNanos).compareTo(patience) < 0;
             if (isAwaited && last == null) {

@@ -36,9 +36,18 @@ record ProcessSettings(
                         .getOrDefault(ProcessesLibrary.FOLDER.text(), System.getProperty("java.io.tmpdir"))),
                 Durations.parse(values.apply(ProcessesLibrary.IDLE_TIMEOUT)),
                 Durations.parse(values.apply(ProcessesLibrary.START_TIMEOUT)),
-                Durations.parse(System.getProperty(RETRY_TIME_PROPERTY, values.apply(ProcessesLibrary.RETRY_TIME))),
+                retryTime(values.apply(ProcessesLibrary.RETRY_TIME)),
                 Durations.parse(values.apply(ProcessesLibrary.CLOSE_TIMEOUT)),
                 self);
+    }
+
+    private static Duration retryTime(String configured) {
+        try {
+            return Durations.parse(System.getProperty(RETRY_TIME_PROPERTY, configured));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "-D" + RETRY_TIME_PROPERTY + ": " + e.getMessage() + "; give a time such as 30s or 5m", e);
+        }
     }
 
     long budgetBytes() {
