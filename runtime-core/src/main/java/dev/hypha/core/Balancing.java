@@ -4,6 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
+import dev.hypha.Strategy;
+import dev.hypha.core.internal.caller.MoveCause;
 import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.scheduling.Balancer;
 import dev.hypha.placement.internal.Chooser;
@@ -25,6 +27,8 @@ final class Balancing {
     /// So many of each kind of the calls that a full node does not want yet can move in one tick.
     private static final int HELD_BACK_MAX = 64;
 
+    private static final MoveCause.Tie[] TIES = MoveCause.Tie.values();
+
     private final NodeBase node;
     private final Destinations destinations;
     private final NodeHealth health;
@@ -45,6 +49,32 @@ final class Balancing {
         this.destinations = destinations;
         this.health = health;
         this.links = links;
+    }
+
+    static boolean mayMove(SpawnedCall<?> call, MoveCause cause) {
+        for (MoveCause.Tie each : TIES) {
+            if (each.holdsAgainst(cause) && has(call, each)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean has(SpawnedCall<?> call, MoveCause.Tie tie) {
+        Placement placement = call.call().placement();
+        Strategy strategy = placement.strategy();
+        return switch (tie) {
+            case RESENT -> call.known().history().isResent();
+            case SUSPECT -> SuspectCalls.isSuspect(call);
+            case REMEMBERED -> call.hasKey() || Chooser.isWorthWaiting(strategy);
+            case NAMED_NODE -> placement.rules().node().isPresent();
+            case FILES -> call.dispatcher.files().keepInPlace(call);
+            case DISTRIBUTED_BY_PROGRAM ->
+                !(strategy instanceof Strategy.LeastLoaded || strategy instanceof Strategy.Near);
+            case PREFERENCES ->
+                strategy instanceof Strategy.Near
+                        || !placement.rules().preferred().isEmpty();
+        };
     }
 
     private NodeId idOf(@Nullable CallerLink link) {
@@ -76,7 +106,7 @@ final class Balancing {
 
     private void add(SpawnedCall<?> spawned, NodeId at, boolean isFull) {
         Call<?> call = spawned.call();
-        if (!(isFull ? MoveCause.FULL_NODE : MoveCause.BUSY_NODE).moves(spawned)) {
+        if (!mayMove(spawned, isFull ? MoveCause.FULL_NODE : MoveCause.BUSY_NODE)) {
             return;
         }
         spawned.extras().enterBalancing();

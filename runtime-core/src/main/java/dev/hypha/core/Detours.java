@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.core.internal.caller.HeldBack;
+import dev.hypha.core.internal.caller.MoveCause;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.transport.internal.ManagedConnection;
 import java.time.Duration;
@@ -115,7 +116,7 @@ final class Detours {
     }
 
     private boolean divert(SpawnedCall<?> call, CallerLink link, List<Room> rooms) {
-        if (rooms.isEmpty() || !MoveCause.SLOW_CONNECTION.moves(call)) {
+        if (rooms.isEmpty() || !Balancing.mayMove(call, MoveCause.SLOW_CONNECTION)) {
             return false;
         }
         Optional<Room> best = rooms.stream()
@@ -146,8 +147,8 @@ final class Detours {
                                 || (each.link.interruption().isSteadyFor(SETTLING)
                                         && each.link.interruption().wasHeardDuring(interruption))))
                 .toList();
-        Predicate<SpawnedCall<?>> hasOther = call ->
-                MoveCause.ABSENT_NODE.moves(call) && others.stream().anyMatch(each -> balancing.mayTake(each, call));
+        Predicate<SpawnedCall<?>> hasOther = call -> Balancing.mayMove(call, MoveCause.ABSENT_NODE)
+                && others.stream().anyMatch(each -> balancing.mayTake(each, call));
         link.outgoing()
                 .leaveBehind(call ->
                         call.isDone() || call.isCancelRequested() || (hasOther.test(call) && survivesLoss(call, link)));

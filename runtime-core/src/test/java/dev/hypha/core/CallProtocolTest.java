@@ -155,13 +155,31 @@ class CallProtocolTest extends ChannelProtocolFixture {
     @Test
     void anUnknownFlagBreaksTheProtocol() throws InterruptedException {
         peer.connect();
-        // all flags of SPAWN itself are in use, so a future one would be among the flags of the demands
+        // all flags of SPAWN and of its demands are in use; a toleration has unused ones
         peer.send(FrameType.SPAWN, DEMANDS, 1, out -> {
             out.writeLong(TestFunctionsCalls.SLEEP.id());
             out.writeLong(1);
+            out.writeByte((byte) 0);
+            out.writeVarInt(0); // resources
+            out.writeVarInt(1); // tolerations
             out.writeByte((byte) 128);
         });
         peer.assertClosedFor("unknown flags");
+    }
+
+    @Test
+    void aNegativeDepthBreaksTheProtocol() throws InterruptedException {
+        peer.connect();
+        peer.send(FrameType.SPAWN, DEMANDS, 1, out -> {
+            out.writeLong(TestFunctionsCalls.SLEEP.id());
+            out.writeLong(1);
+            out.writeByte((byte) 128); // a place in a tree follows the demands
+            out.writeVarInt(0); // resources
+            out.writeVarInt(0); // tolerations
+            out.writeLong(7); // the root's caller
+            out.writeVarInt(-1);
+        });
+        peer.assertClosedFor("a depth of 4294967295");
     }
 
     @Test

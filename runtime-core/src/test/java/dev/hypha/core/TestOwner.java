@@ -12,6 +12,7 @@ import dev.hypha.core.internal.scheduling.Caller;
 import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.spi.FunctionDescriptor;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ final class TestOwner extends Execution {
         super(node.parts().executions().host(), node.parts().base().classPath(), false);
         this.callers = callers;
         this.queue = node.parts().executions().queue();
+        arrived(Objects.requireNonNull(unit.functions().get(function().id())), null);
     }
 
     /// Ends the call, as when its function returns.

@@ -161,7 +161,10 @@ public final class ConcurrencyLimit {
     private boolean isUrgent(Ticket<?> ticket, long now) {
         boolean takeMemory = takeMemory() && heap.fitting() < holders.running() + function.waiting;
         long spare = deadlines.spareNanos(ticket, times, hasPrograms || heap.isTheirs(), takeMemory);
-        return now - ticket.arrivedNanos >= Math.min(spare, (ticket.timeoutNanos - holders.parentNanos()) / 4);
+        if (holders.parentNanos() > 0) { // a parent's time includes the waits of its children
+            spare = Math.min(spare, (ticket.timeoutNanos - holders.parentNanos()) / 4);
+        }
+        return now - ticket.arrivedNanos >= spare;
     }
 
     private boolean takeMemory() {
