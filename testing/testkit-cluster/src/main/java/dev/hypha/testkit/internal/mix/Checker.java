@@ -211,7 +211,10 @@ public final class Checker {
                 above = above.parent().orElse(null)) {
             CallHistory owner = calls.get(above.name());
             List<CallEvent> closes = owner == null ? List.of() : owner.all(Kind.SCOPE_CLOSED);
-            if (!closes.isEmpty() && !mayOutliveCaller(call.plan(), above)) {
+            // A key is spawned in two scopes, and its caller may be killed in the second.
+            boolean areClosed = owner != null
+                    && closes.size() >= Math.max(1, owner.all(Kind.SPAWNING).size());
+            if (areClosed && !mayOutliveCaller(call.plan(), above)) {
                 boolean ended = call.all(Kind.STARTED, Kind.ENDED).stream()
                         .allMatch(each -> each.nanos() <= closes.getLast().nanos());
                 require(

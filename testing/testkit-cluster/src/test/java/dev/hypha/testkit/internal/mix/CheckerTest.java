@@ -1,6 +1,8 @@
 package dev.hypha.testkit.internal.mix;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.testkit.internal.mix.Circumstances.Trouble;
 import java.util.ArrayList;
@@ -56,6 +58,14 @@ class CheckerTest {
         assertEquals(List.of(Invariant.SCOPES), check("SCOPES DEADLINES", timedOut, Set.of()));
         assertEquals(List.of(), check("SCOPES DEADLINES", timedOut, closed));
         assertEquals(List.of(Invariant.SCOPES), check("SCOPES", "STARTED SCOPE_CLOSED ENDED SUCCEEDED", closed));
+    }
+
+    @Test
+    void aRunIsNotComparedWithTheEarlierScopeOfItsKey() {
+        String first = "SPAWNING SCOPE_CLOSED FAILED_UNRUN:0:Cancelled SPAWNING SPAWNED STARTED ";
+        assertFalse(check("SCOPES KEYS", first + "ENDED SUCCEEDED", Set.of()).contains(Invariant.SCOPES));
+        assertTrue(check("SCOPES KEYS", first + "SCOPE_CLOSED ENDED SUCCEEDED", Set.of())
+                .contains(Invariant.SCOPES));
     }
 
     private static List<Invariant> check(String features, String events, Set<Trouble> troubles) {
