@@ -191,11 +191,22 @@ final class TimeChecker {
     }
 
     private boolean hasRoom(NodeProcess worker, Plan plan, long from) {
-        List<Plan> there = runs.stream()
+        List<Run> there = runs.stream()
                 .filter(run -> run.process.equals(worker.name) && run.to > from && run.from < from + SECOND)
-                .map(run -> run.call.plan())
                 .toList();
-        return there.size() < worker.slots && there.stream().noneMatch(other -> competes(plan, other));
+        return there.size() < worker.slots
+                && there.stream().noneMatch(run -> competes(plan, run.call.plan()) || holdsLimit(plan, run, from));
+    }
+
+    /// The limit of a pooled function grows by small steps, and its first parents delay those for up to two
+    /// seconds.
+    private static boolean holdsLimit(Plan waiting, Run run, long from) {
+        Plan parent = run.call.plan();
+        return waiting.has(Feature.POOLED)
+                && parent.has(Feature.POOLED)
+                && parent.has(Feature.NESTED)
+                && !waiting.name().startsWith(parent.name() + "/")
+                && from < run.from + 2 * SECOND;
     }
 
     private static boolean competes(Plan waiting, Plan running) {
