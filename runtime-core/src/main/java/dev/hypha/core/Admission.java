@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.Cancellation.Reason;
 import dev.hypha.Failure;
 import dev.hypha.core.NodeQueue.Entry;
 import dev.hypha.core.internal.callee.CalleeState;
@@ -167,6 +168,9 @@ final class Admission implements ExecutionHost.Admitter {
     ///
     /// @return whether the call may go on
     boolean checkWaiting(Execution execution) {
+        if (execution instanceof LocalExecution own && own.hasMissedCutOff()) {
+            own.state().stop(Reason.CANCELLED); // its files would never arrive
+        }
         if (execution.isStopping()) {
             Thread.startVirtualThread(() -> withdraw(execution));
             return false;

@@ -142,10 +142,15 @@ final class LocalExecution extends Execution {
         spawned.dispatcher.routing().balancing().stopsWaiting(spawned);
     }
 
+    /// Whether the drain has ended without it, because it was being placed.
+    boolean hasMissedCutOff() {
+        return host.node().status().isCutOff() && !ungated && !profile().isBackground();
+    }
+
     @Override
     void confirmStart() {
-        if (host.node().status().isCutOff() && !ungated && !profile().isBackground()) {
-            state().stop(Reason.CANCELLED); // the drain has missed it while it was being placed
+        if (hasMissedCutOff()) {
+            state().stop(Reason.CANCELLED);
         } else if (!spawned.wins(CallerState.Event.START, this)) {
             state().stop(spawned.isCancelRequested() ? Reason.CANCELLED : Reason.DEADLINE);
         }
