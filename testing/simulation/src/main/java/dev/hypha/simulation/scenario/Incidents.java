@@ -68,6 +68,11 @@ final class Incidents {
         return found;
     }
 
+    /// Whether a connection was interrupted during the life of a call. That loses nothing, but takes time.
+    boolean interrupted(CallHistory call) {
+        return resumable.stream().anyMatch(each -> overlaps(each, call));
+    }
+
     /// Returns the troubles that have touched one of the calls.
     Set<Trouble> touching(CallHistory call, Collection<CallHistory> calls) {
         Set<Trouble> found = EnumSet.noneOf(Trouble.class);

@@ -58,7 +58,9 @@ final class TimeChecker {
             }
             if (Set.of(Trouble.CLOSED_CALLER).containsAll(journal.incidents.during(call))
                     && !call.plan().has(Feature.KEYS)) {
-                checkWait(call);
+                if (!journal.incidents.interrupted(call)) {
+                    checkWait(call);
+                }
                 checkRetryPauses(call);
             }
         }
