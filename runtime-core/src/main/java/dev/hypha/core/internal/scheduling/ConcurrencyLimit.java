@@ -267,6 +267,7 @@ public final class ConcurrencyLimit {
         int beyond = holders.beyond(limit);
         LimitPeriod.Calls calls = new LimitPeriod.Calls(
                 function.isPooled,
+                holders.areRecursive(),
                 holders.running(),
                 holders.begun(),
                 beyond > 0 ? limit : period.peak(),

@@ -17,6 +17,7 @@ record LimitPeriod(int limit, int processors, Calls calls, Load load, Heap heap,
     /// @param areFirstParents whether none has ended, and they may yet grow by what their children return
     record Calls(
             boolean arePooled,
+            boolean areRecursive,
             int running,
             int begun,
             int peak,

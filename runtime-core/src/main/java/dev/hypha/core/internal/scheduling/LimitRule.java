@@ -28,7 +28,7 @@ enum LimitRule {
     /// If pooled calls use 90 % of the processors, it stays.
     POOLED_PROCESSORS,
     /// If calls of their children's functions wait in this queue, it stays from eight calls for each processor on,
-    /// unless none has ended for a second.
+    /// unless none has ended for a second; that of a recursion falls by an eighth towards that number.
     CHILDREN_WAIT,
     /// If the heap is short, but perhaps not because of the calls, it grows by an eighth to find out.
     HEAP_TRIAL,
@@ -92,13 +92,14 @@ enum LimitRule {
             case PROCESSORS -> when(!load.hadProcessor(), limit, LimitReason.PROCESSORS);
             case POOLED_PROCESSORS ->
                 when(calls.arePooled() && load.idleShare() < POOLED_IDLE_MIN, limit, LimitReason.PROCESSORS);
-            case CHILDREN_WAIT ->
-                when(
-                        load.childrenWaited()
-                                && calls.keepEnding()
-                                && limit >= PARENTS_PER_PROCESSOR * period.processors(),
-                        limit,
+            // A recursion has lulls, whose raises would add up with its length.
+            case CHILDREN_WAIT -> {
+                int enough = PARENTS_PER_PROCESSOR * period.processors();
+                yield when(
+                        load.childrenWaited() && calls.keepEnding() && limit >= enough,
+                        calls.areRecursive() ? Math.max(enough, limit - limit / 8) : limit,
                         LimitReason.PROCESSORS);
+            }
             case HEAP_TRIAL ->
                 when(
                         heap.fitting() <= limit && calls.peak() == limit && heap.trial() > 0,

@@ -67,6 +67,16 @@ class NestedCallsTest {
     }
 
     @Test
+    void aRecursionGoesDepthFirstAgainAfterALull() {
+        Step computing = tree(11, new Computes(5));
+        worker.spawn(parent, 1, tree(8, new Waits(1_000)), computing, computing, computing);
+        worker.pass(14_000);
+
+        assertTrue(parent.running > 0);
+        atMost(16 * 11, parent.running);
+    }
+
+    @Test
     void aRecursionThatOnlyWaitsRunsAllItsLeavesAtOnce() {
         worker.spawn(parent, 1, tree(9, new Waits(5_000)));
         worker.finish();
