@@ -168,8 +168,8 @@ final class Admission implements ExecutionHost.Admitter {
     ///
     /// @return whether the call may go on
     boolean checkWaiting(Execution execution) {
-        if (execution instanceof LocalExecution own && own.hasMissedCutOff()) {
-            own.state().stop(Reason.CANCELLED); // its files would never arrive
+        if (execution.hasMissedCutOff()) {
+            execution.state().stop(Reason.CANCELLED); // its files would never arrive
         }
         if (execution.isStopping()) {
             Thread.startVirtualThread(() -> withdraw(execution));

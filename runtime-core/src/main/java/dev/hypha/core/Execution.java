@@ -239,6 +239,11 @@ abstract class Execution
     /// Tells a caller on this node that the call has left the queue to start.
     void reportDequeued() {}
 
+    /// Whether the drain has ended without it, because this node was still placing it.
+    boolean hasMissedCutOff() {
+        return false;
+    }
+
     /// Records the start at the caller, or else gives the call a reason to stop.
     void confirmStart() {}
 

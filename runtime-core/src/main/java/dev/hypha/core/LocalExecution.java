@@ -142,7 +142,7 @@ final class LocalExecution extends Execution {
         spawned.dispatcher.routing().balancing().stopsWaiting(spawned);
     }
 
-    /// Whether the drain has ended without it, because it was being placed.
+    @Override
     boolean hasMissedCutOff() {
         return host.node().status().isCutOff() && !ungated && !profile().isBackground();
     }
