@@ -3,11 +3,15 @@ package dev.hypha.checkpoint.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.metrics.IMetricsTracker;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.CheckpointStores;
+import dev.hypha.checkpoint.jdbc.internal.PostgresPool;
 import dev.hypha.checkpoint.jdbc.internal.PostgresSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -50,6 +54,19 @@ class StoreConnectionsTest extends PostgresClientContract {
         Duration timeout = Duration.ofMinutes(1);
         return new PostgresSettings(
                 "test", url, Optional.of("postgres"), Optional::empty, timeout, timeout, PostgresSettings.Tls.WARN);
+    }
+
+    @Test
+    void aPoolThatClosesWhileItLendsAConnectionThrowsAnSqlException() {
+        HikariDataSource pool = PostgresPool.open(settings(server.url()), 1);
+        pool.setMetricsTrackerFactory((_, _) -> new IMetricsTracker() {
+            @Override
+            public void recordConnectionAcquiredNanos(long nanos) {
+                pool.close();
+            }
+        });
+
+        assertThrows(SQLException.class, () -> pool.getConnection().getAutoCommit());
     }
 
     @Test

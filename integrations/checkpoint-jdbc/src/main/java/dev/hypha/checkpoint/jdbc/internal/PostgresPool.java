@@ -31,7 +31,24 @@ public final class PostgresPool {
         config.setConnectionTimeout(Math.max(TIMEOUT_MIN_MILLIS, millis));
         config.setValidationTimeout(Math.max(TIMEOUT_MIN_MILLIS, millis / 2));
         config.setInitializationFailTimeout(-1);
-        return new HikariDataSource(config);
+        return new ClosingPool(config);
+    }
+
+    /// Hikari empties its entries when it closes. A thread that has just taken one gets a connection whose methods
+    /// all throw a `NullPointerException`.
+    private static final class ClosingPool extends HikariDataSource {
+        ClosingPool(HikariConfig config) {
+            super(config);
+        }
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            Connection connection = super.getConnection();
+            if (isClosed()) { // so it ends all connections by itself
+                throw new SQLException("the pool " + getPoolName() + " has been closed");
+            }
+            return connection;
+        }
     }
 
     /// Drops the connections of a pool if a failure shows that their server has become a standby, or that the way
