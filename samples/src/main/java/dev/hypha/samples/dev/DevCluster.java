@@ -32,9 +32,13 @@ final class DevCluster {
         DevCluster cluster = new DevCluster(access);
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::end));
         for (int i = 0; i < nodes; i++) {
-            cluster.workers.add(cluster.workerArguments());
+            cluster.workers.add(cluster.workerArguments()).whenFailed(DevCluster::report);
         }
         return cluster;
+    }
+
+    private static void report(String failure) {
+        System.err.println("hypha: " + failure);
     }
 
     private String[] workerArguments() {
@@ -68,7 +72,7 @@ final class DevCluster {
     /// Starts a worker again at its former address, unless it runs.
     synchronized void restart(String name) throws IOException, InterruptedException {
         if (!named(name).isAlive()) {
-            workers.replace(named(name), workerArguments());
+            workers.replace(named(name), workerArguments()).whenFailed(DevCluster::report);
         }
     }
 

@@ -5,13 +5,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,13 +27,16 @@ public final class WorkerProcess implements AutoCloseable {
     private static final Pattern METRICS = Pattern.compile("serves its metrics at (\\S+)/metrics");
     private static final Duration START_MAX = Duration.ofSeconds(60);
     private static final int LINES_MAX = 1_000;
+    private static final int LAST_LINES = 30;
     private static final Duration END_MAX = Duration.ofSeconds(5);
 
     private final String name;
     private final Process process;
-    private final List<String> said = new ArrayList<>();
+    private final Deque<String> said = new ArrayDeque<>();
+    private volatile boolean killed;
     private volatile Optional<URI> metrics = Optional.empty();
     private final CompletableFuture<Optional<String>> endpoint = new CompletableFuture<>();
+    private final CompletableFuture<Void> outputEnded = new CompletableFuture<>();
 
     private WorkerProcess(String name, Process process) {
         this.name = name;
@@ -65,7 +70,7 @@ public final class WorkerProcess implements AutoCloseable {
         builder.environment().keySet().removeIf(variable -> variable.startsWith("HYPHA_")); // those are for other nodes
         Process process = builder.start();
         WorkerProcess worker = new WorkerProcess(name, process);
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        Runtime.getRuntime().addShutdownHook(new Thread(worker::kill));
         Thread.ofVirtual().name("output of " + name).start(worker::listen);
         return worker;
     }
@@ -82,18 +87,33 @@ public final class WorkerProcess implements AutoCloseable {
                     endpoint.complete(Optional.of(ready.group(1)));
                 }
                 synchronized (said) {
-                    if (said.size() < LINES_MAX) {
-                        said.add(line);
+                    if (said.size() == LINES_MAX) {
+                        said.removeFirst();
                     }
+                    said.add(line);
                 }
             }
         } catch (IOException | UncheckedIOException e) {
             // its end closes the stream
         }
         endpoint.complete(Optional.empty());
+        outputEnded.complete(null);
     }
 
-    /// The output of the process, up to the first thousand lines.
+    /// Reports an end that nobody has asked for, so neither a drain nor [#kill].
+    ///
+    /// @param listener gets a message with the exit code and the last lines of the output
+    public void whenFailed(Consumer<String> listener) {
+        var unusedAsTheListenerReports = process.onExit().runAfterBoth(outputEnded, () -> {
+            if (!killed && process.exitValue() != 0) {
+                List<String> lines = said().lines().toList();
+                listener.accept(name + " has ended with exit code " + process.exitValue() + ". Its last lines were:\n"
+                        + String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())));
+            }
+        });
+    }
+
+    /// The output of the process, up to its last thousand lines.
     ///
     /// @return the lines
     public String said() {
@@ -137,6 +157,7 @@ public final class WorkerProcess implements AutoCloseable {
 
     /// Kills the worker, as a power failure would: it cannot say goodbye to other nodes.
     public void kill() {
+        killed = true;
         process.destroyForcibly();
     }
 

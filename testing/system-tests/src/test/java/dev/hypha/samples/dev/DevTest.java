@@ -43,6 +43,8 @@ class DevTest {
             }
             assertEquals(2, files(temporary).size());
 
+            stopped.jvm().process().children().forEach(ProcessHandle::destroyForcibly);
+            stopped.jvm().await("worker-1 has ended with exit code 137");
             killed.jvm().kill();
         }
 

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,12 @@ class RestTest {
         dev = DevProcess.start(
                 temporary, "--no-load", "--nodes", "2", "--unit", module.toString(), "--alerts", alerts.toString());
         curl = new Curl(dev.address());
+    }
+
+    /// It says why a worker has ended, and so belongs to the log of a failed test.
+    @AfterEach
+    void printOutput() {
+        System.out.println(dev.jvm().output());
     }
 
     @AfterAll
