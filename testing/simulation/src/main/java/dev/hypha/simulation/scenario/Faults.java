@@ -122,7 +122,7 @@ final class Faults {
         victim.transport.links().forEach(how);
     }
 
-    private static void reset(NodeProcess victim) {
+    static void reset(NodeProcess victim) {
         for (SimulatedLink link : victim.transport.links()) {
             link.breakOff(false);
             link.peer().breakOff(false);

@@ -14,6 +14,7 @@ import dev.hypha.security.Authorizer;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.SimulatedThread;
 import dev.hypha.spi.NeedResources;
+import dev.hypha.testkit.internal.mix.AttemptFunctionsCatalogue;
 import dev.hypha.testkit.internal.mix.Mix;
 import dev.hypha.testkit.internal.mix.MixFunctionsCatalogue;
 import dev.hypha.testkit.internal.mix.QueueFunctionsCatalogue;
@@ -31,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /// One life of a node.
 final class NodeProcess {
-    private static final CatalogueSet FUNCTIONS =
-            CatalogueSet.of(new MixFunctionsCatalogue(), new QueueFunctionsCatalogue());
+    private static final CatalogueSet FUNCTIONS = CatalogueSet.of(
+            new MixFunctionsCatalogue(), new QueueFunctionsCatalogue(), new AttemptFunctionsCatalogue());
 
     /// The node's name, with a `'` for each restart.
     final String name;

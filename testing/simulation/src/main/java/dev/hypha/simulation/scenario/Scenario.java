@@ -72,6 +72,11 @@ public final class Scenario implements Callable<Integer> {
         cluster.startAll();
         Thread.sleep(25); // so the points of idle nodes are not new after a fault
 
+        if (AttemptChecks.fit(cluster.shape) && random.nextInt(8) == 0) {
+            start(cluster.up().getLast(), new AttemptChecks(cluster, random.split())::runOne)
+                    .join();
+            awaitRest(List.of());
+        }
         if (!cluster.shape.mayRefuse() && random.nextInt(8) == 0) {
             start(cluster.up().getLast(), new QueueChecks(cluster, random.split())::runOne)
                     .join();

@@ -131,7 +131,9 @@ final class TimeChecker {
     }
 
     private void checkCancellation(CallHistory call) {
-        long limit = SECOND + (call.all(Kind.STARTED).isEmpty() ? 0 : Mix.GRACE.toNanos());
+        long limit = SECOND
+                + (call.all(Kind.STARTED).isEmpty() ? 0 : Mix.GRACE.toNanos())
+                + (journal.incidents.interrupted(call) ? SECOND / 2 : 0); // the caller first waits for a second
         for (CallEvent cancel : call.all(Kind.CANCELLED)) {
             if (nanosToOutcome(call, cancel) > limit) {
                 trace.violated(call.violates(Invariant.STOPPING, "no outcome long after cancel"));

@@ -36,7 +36,8 @@ public enum Invariant {
     TREES,
     /// A child has the deadline of its parent, and nothing of its thread.
     INHERITANCE,
-    /// A retry comes no sooner than its policy says, and a scope starts no more calls than its rate allows.
+    /// A retry comes no sooner than its policy says, and on another node. A scope starts no more calls than its
+    /// rate allows.
     PAUSES,
     /// No thread throws, and no error is logged.
     NO_ERRORS
