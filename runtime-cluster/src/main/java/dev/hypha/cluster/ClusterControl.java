@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -48,6 +49,8 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
     private NodeFacts facts;
     private volatile boolean draining;
     private @Nullable Discovery discovery;
+    private volatile boolean isStar;
+    private volatile Optional<OnDemandConnections> onDemand = Optional.empty();
 
     /// @param superseded runs when another process has taken the node's name; must not wait
     ClusterControl(
@@ -67,9 +70,17 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
         this.events = new ClusterEvents(node.id().name());
     }
 
-    void start(Discovery found) {
+    /// @param isStar whether workers dial each other only on demand
+    void start(Discovery found, boolean isStar) {
         discovery = found;
-        if (NodeBridge.of(node).isPartialMesh()) {
+        this.isStar = isStar;
+        NodeBridge bridge = NodeBridge.of(node);
+        if (isStar && self.facts().runsCalls()) {
+            OnDemandConnections connections = new OnDemandConnections(neighbours, node.peers(), bridge::hasOpenCalls);
+            onDemand = Optional.of(connections);
+            bridge.peerGate(Optional.of(connections));
+            membership.probeOnlyConnectedWorkers();
+        } else if (bridge.isPartialMesh()) {
             membership.probeOnlyMetNodes();
         }
         membership.start();
@@ -79,6 +90,11 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
 
     ClusterView view() {
         return membership.view();
+    }
+
+    /// Whether this node knows the workers better than they know each other.
+    boolean isCentreOfStar() {
+        return isStar && !self.facts().runsCalls();
     }
 
     /// Waits until the node has joined and is connected to the workers that it knows. It is not a failure if some
@@ -167,6 +183,7 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
 
     @Override
     public void periodically() {
+        onDemand.ifPresent(OnDemandConnections::closeIfIdle);
         load.news(node.loadPerMille()).ifPresent(changed -> facts(known -> known.withLoadPerMille(changed)));
     }
 

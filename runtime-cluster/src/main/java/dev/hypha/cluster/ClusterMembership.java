@@ -45,6 +45,7 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
     private final Watcher watcher;
     private final BlockingQueue<Event> events = new ArrayBlockingQueue<>(EVENTS_MAX);
     private final Set<NodeId> met = ConcurrentHashMap.newKeySet();
+    private final Set<NodeId> metClients = ConcurrentHashMap.newKeySet();
     private final Queue<NodeId> gone = new ConcurrentLinkedQueue<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread thread;
@@ -102,6 +103,13 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
         core.limitNeighbours(met::contains);
     }
 
+    /// Called before the start of a worker whose connections to other workers come and go. While it has none, it
+    /// needs no news of them, and exchanges no full states.
+    void probeOnlyConnectedWorkers() {
+        core.limitNeighbours(peer -> metClients.contains(peer) || gossip.hasWorker(peer));
+        core.syncOnlyWhile(() -> gossip.peers().stream().anyMatch(gossip::hasWorker));
+    }
+
     void start() {
         thread.start();
         gossip.listen(this);
@@ -133,6 +141,9 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
     @Override
     public void connected(NodeId peer) {
         met.add(peer);
+        if (gossip.hasClient(peer)) {
+            metClients.add(peer);
+        }
         offer(new Event.Reached(peer));
     }
 

@@ -20,6 +20,7 @@ import dev.hypha.core.Node;
 import dev.hypha.core.NodeServices;
 import dev.hypha.core.TaskCheckpoints;
 import dev.hypha.core.TaskInfo;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Identity;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.spi.FunctionDescriptor;
@@ -243,7 +244,14 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
     ///
     /// @return a snapshot
     public ClusterView view() {
+        if (isCentreOfStar()) { // under `hypha run`, the program may have begun before its first worker
+            NodeBridge.of(node).awaitPeers();
+        }
         return control.view();
+    }
+
+    boolean isCentreOfStar() {
+        return control.isCentreOfStar();
     }
 
     /// Explains why nodes that this one dials are not connected. The texts are for people, and may change.

@@ -361,6 +361,19 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Makes a [#partialMesh] a star around its clients, so that a worker costs the other workers nothing. Set it
+    /// on all nodes, and give each of them a [#discovery] that lists all workers.
+    ///
+    /// A worker then dials the others when it first spawns a call, opens a channel, needs a shared value or lists
+    /// the nodes. It closes these connections after two minutes without such a use. Until then,
+    /// its [ClusterRuntime#view] may be out of date.
+    ///
+    /// @return this builder
+    public ClusterRuntimeBuilder connectOnDemand() {
+        settings.connectOnDemand = true;
+        return partialMesh();
+    }
+
     /// Sets whether a node starts few calls of a function at first, and more while that pays. Without slow start it
     /// starts another call whenever one is blocked, which can fill the heap or exhaust a connection pool.
     ///

@@ -51,6 +51,7 @@ final class ClusterSettings {
     boolean holdCalls;
     boolean slowStart = true;
     boolean partialMesh;
+    boolean connectOnDemand;
     final Set<String> logContextKeys = new LinkedHashSet<>();
     Function<CatalogueSet, ValueCodec> codec = ForyCodec::new;
 

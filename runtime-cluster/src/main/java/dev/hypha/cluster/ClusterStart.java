@@ -227,7 +227,7 @@ record ClusterStart(
                     quorum,
                     operations::leaveSuperseded);
             node.farewell(control::leave);
-            control.start(CombinedDiscovery.of(wires.discovery()));
+            control.start(CombinedDiscovery.of(wires.discovery()), settings.connectOnDemand);
             if (!identity.runsCalls() && !settings.connectInBackground) {
                 awaitFirst(node);
                 control.awaitMet(MEETING_TIMEOUT);

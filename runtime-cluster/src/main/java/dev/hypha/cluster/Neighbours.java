@@ -21,6 +21,7 @@ final class Neighbours {
     private Set<Endpoint> found = Set.of();
     private final Map<NodeId, List<Endpoint>> members = new HashMap<>();
     private final Set<Endpoint> dialled = new HashSet<>();
+    private boolean dialsAll = true;
 
     /// @param peers the connections
     /// @param fixed the endpoints that are always dialled
@@ -31,6 +32,13 @@ final class Neighbours {
 
     /// Dials the configured endpoints.
     synchronized void start() {
+        settle();
+    }
+
+    /// Sets whether it dials more than the configured endpoints. Connections close only when their calls have
+    /// ended.
+    synchronized void dialAll(boolean all) {
+        dialsAll = all;
         settle();
     }
 
@@ -49,6 +57,23 @@ final class Neighbours {
 
     /// Updates `dialled` only after each change has succeeded, so that it can run again if there was no memory.
     private void settle() {
+        Set<Endpoint> wanted = dialsAll ? allEndpoints() : fixed;
+        // Add before removing: a call waits for a node that is connecting, but fails if it finds no endpoint of it.
+        for (Endpoint endpoint : wanted) {
+            if (!dialled.contains(endpoint)) {
+                peers.add(endpoint);
+                dialled.add(endpoint);
+            }
+        }
+        for (Endpoint endpoint : Set.copyOf(dialled)) {
+            if (!wanted.contains(endpoint)) {
+                peers.remove(endpoint);
+                dialled.remove(endpoint);
+            }
+        }
+    }
+
+    private Set<Endpoint> allEndpoints() {
         Map<Endpoint, NodeId> connected = peers.connected(); // a known node may have moved to another address
         Set<Endpoint> wanted = new HashSet<>(fixed);
         wanted.addAll(found);
@@ -68,18 +93,6 @@ final class Neighbours {
                     .or(() -> another ? Optional.empty() : endpoints.stream().findFirst())
                     .ifPresent(wanted::add);
         });
-        // Add before removing: a call waits for a node that is connecting, but fails if it finds no endpoint of it.
-        for (Endpoint endpoint : wanted) {
-            if (!dialled.contains(endpoint)) {
-                peers.add(endpoint);
-                dialled.add(endpoint);
-            }
-        }
-        for (Endpoint endpoint : Set.copyOf(dialled)) {
-            if (!wanted.contains(endpoint)) {
-                peers.remove(endpoint);
-                dialled.remove(endpoint);
-            }
-        }
+        return wanted;
     }
 }

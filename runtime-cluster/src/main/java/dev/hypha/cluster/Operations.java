@@ -33,6 +33,7 @@ import dev.hypha.core.TaskSearch;
 import dev.hypha.core.TaskStack;
 import dev.hypha.core.TimelineQuery;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.callee.ProgramFiles;
 import dev.hypha.security.Identity;
 import dev.hypha.security.internal.rights.Action;
 import java.time.Duration;
@@ -124,6 +125,12 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.release", idempotent = true)
     HyphaRelease release() {
         return HyphaRelease.current();
+    }
+
+    /// Returns the hash that `remember` records for a program; empty if the node lacks it.
+    @DistributedFunction(name = "dev.hypha.cluster.program-hash", idempotent = true)
+    Optional<Long> programHash(String name) {
+        return ProgramFiles.hashOf(name).stream().boxed().findAny();
     }
 
     /// Returns the tasks of the node.

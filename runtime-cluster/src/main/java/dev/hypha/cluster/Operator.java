@@ -111,6 +111,9 @@ public final class Operator {
     /// @return all nodes of its view, or why the first node that was asked did not answer
     /// @throws InterruptedException if interrupted while waiting
     public Outcome<List<ClusterNode>> nodes() throws InterruptedException {
+        if (runtime.isCentreOfStar()) {
+            return new Outcome.Success<>(runtime.view().nodes());
+        }
         Outcome<List<ClusterNode>> first = nodes(ANY);
         if (first instanceof Outcome.Success<?>) {
             return first;
@@ -136,6 +139,16 @@ public final class Operator {
     /// @throws InterruptedException if interrupted while waiting
     public Answers<ApplicationVersion> applications() throws InterruptedException {
         return ask(OperationsCalls.application(), workers()).withoutOlder();
+    }
+
+    /// Returns a hash of the file that each worker would start for a program, by which `remember` notices a change.
+    /// It needs the permission `read-state`.
+    ///
+    /// @param name as in a command, such as `ffmpeg`
+    /// @return empty for a worker that lacks the program; workers of older versions are left out
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<Optional<Long>> programHashes(String name) throws InterruptedException {
+        return ask(OperationsCalls.programHash(name), workers()).withoutOlder();
     }
 
     /// Returns which release of Hypha each worker runs. It needs the permission `read-state`.

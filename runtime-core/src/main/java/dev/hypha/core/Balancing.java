@@ -67,7 +67,9 @@ final class Balancing {
             case RESENT -> call.known().history().isResent();
             case SUSPECT -> SuspectCalls.isSuspect(call);
             case REMEMBERED -> call.hasKey() || Chooser.isWorthWaiting(strategy);
-            case NAMED_NODE -> placement.rules().node().isPresent();
+            case NAMED_NODE ->
+                placement.rules().node().isPresent()
+                        || call.known().history().needsWorkerSince().isPresent();
             case FILES -> call.dispatcher.files().keepInPlace(call);
             case DISTRIBUTED_BY_PROGRAM ->
                 !(strategy instanceof Strategy.LeastLoaded || strategy instanceof Strategy.Near);
@@ -155,7 +157,16 @@ final class Balancing {
                         .history()
                         .failedNodes()
                         .contains(other.info().id())
-                && !health.skipped(call).contains(other.info().id());
+                && !health.isFailing(call, other.info().id());
+    }
+
+    /// Takes a waiting call back from a node that has begun to fail such calls, and so would soon fail all that it
+    /// has.
+    boolean takesBackFromFailing(SpawnedCall<?> call, CallerLink link) {
+        return health.isFailing(call.call(), link.peerId())
+                && mayMove(call, MoveCause.BUSY_NODE)
+                && destinations.all().stream().anyMatch(each -> each.isUsable() && mayTake(each, call))
+                && call.takeBack(link);
     }
 
     /// Records that a call starts, or that its attempt has ended.

@@ -207,6 +207,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
             case FrameType.STARTED -> reports.onStarted(frame);
             case FrameType.PROGRESS -> reports.onProgress(frame);
             case FrameType.CHECKPOINT -> reports.onCheckpoint(frame);
+            case FrameType.PROGRAMS -> reports.onPrograms(frame);
             case FrameType.NESTED -> outgoing.onNested(frame);
             case FrameType.BACKLOG -> outgoing.onBacklog(frame);
             case FrameType.VOTE -> routing.witnesses().onAnswer(this, frame);

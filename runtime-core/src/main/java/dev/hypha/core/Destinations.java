@@ -15,11 +15,14 @@ import dev.hypha.placement.internal.Chooser;
 import dev.hypha.placement.internal.Eligible;
 import dev.hypha.placement.internal.NodesView;
 import dev.hypha.placement.internal.SpreadCounts;
+import dev.hypha.spi.internal.Launcher;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -65,6 +68,17 @@ final class Destinations {
         Set<NodeId> failedAt = spawned.known().history().failedNodes();
         NodesView<Destination> remaining = remaining(current, spawned.known());
         @Nullable Destination chosen = movedTo(current, spawned);
+        OptionalLong since = spawned.known().history().needsWorkerSince();
+        if (since.isPresent() && tried.isEmpty()) {
+            List<Destination> young = startedSince(since.getAsLong(), current);
+            if (young.isEmpty()) {
+                return new Choice.Later(current.number());
+            }
+            chosen = young.stream()
+                    .filter(each -> each.welcomes(call))
+                    .min(Comparator.comparingLong(Destination::load))
+                    .orElse(chosen);
+        }
         if (SuspectCalls.isSuspect(spawned)) {
             @Nullable Destination usual = best(remaining, call, spawned.sequence(), tried, failedAt, null);
             chosen = usual == null ? null : placeApart(remaining, spawned, usual);
@@ -94,6 +108,13 @@ final class Destinations {
         return tried.isEmpty() ? new Choice.Nowhere(reasons.unplaced()) : new Choice.AllRefused();
     }
 
+    private static List<Destination> startedSince(long nanos, NodesView<Destination> current) {
+        List<NodeId> young = Launcher.current().orElseThrow().workersSince(nanos);
+        return current.candidates().stream()
+                .filter(each -> each.isUsable() && young.contains(each.info().id()))
+                .toList();
+    }
+
     /// A call may come back from a lost or draining node before the view shows that. Suspected nodes must then not
     /// be left out in its favour.
     private static NodesView<Destination> remaining(NodesView<Destination> current, SpawnExtras more) {
@@ -109,13 +130,13 @@ final class Destinations {
     }
 
     /// The node for which a call was taken back, if it still takes the call.
-    private static @Nullable Destination movedTo(NodesView<Destination> current, SpawnedCall<?> spawned) {
+    private @Nullable Destination movedTo(NodesView<Destination> current, SpawnedCall<?> spawned) {
         @Nullable NodeId id = spawned.known().search().takeDirection();
         if (id == null) {
             return null;
         }
         @Nullable Destination found = current.find(id);
-        return found != null && found.welcomes(spawned.call()) ? found : null;
+        return found != null && found.welcomes(spawned.call()) && !health.isFailing(spawned.call(), id) ? found : null;
     }
 
     /// @param usual the node that the call would get if it were not suspect; one with a key waits for that

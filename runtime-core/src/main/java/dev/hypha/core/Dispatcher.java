@@ -10,6 +10,7 @@ import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.caller.WaitReason;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.RuntimeClosed;
 import java.util.Optional;
@@ -113,6 +114,11 @@ final class Dispatcher {
     }
 
     private void begin(SpawnedCall<?> call, TimeLimit scope) {
+        if (node.sendsNoCalls()
+                && !FunctionNames.isInternal(call.call().function().name())) {
+            return;
+        }
+        node.awaitPeers(call.call()); // before its deadline begins
         CallOptions options = call.call().options();
         try {
             options.resumedFrom().ifPresent(state -> SpawnCheckpoints.resume(call, state));

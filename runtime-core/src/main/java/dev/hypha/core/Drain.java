@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Cancellation;
 import dev.hypha.DrainReport;
 import dev.hypha.core.internal.support.Quiet;
+import dev.hypha.spi.internal.Launcher;
 import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ final class Drain {
         }
         LOG.warn(
                 "HYP-CALL-019 node {} leaves, and cuts off {} calls that have not ended in time: {}{}. Idempotent calls"
-                        + " run again elsewhere; raise drain-timeout to let calls finish",
+                        + " run again elsewhere; {}",
                 node.id(),
                 cancelled.size(),
                 cancelled.stream()
@@ -94,7 +95,10 @@ final class Drain {
                         .map(each -> each.function().name()
                                 + each.name().map(it -> " [" + it + "]").orElse("") + " " + each.id())
                         .collect(Collectors.joining(", ")),
-                cancelled.size() > NAMED_MAX ? " and " + (cancelled.size() - NAMED_MAX) + " more" : "");
+                cancelled.size() > NAMED_MAX ? " and " + (cancelled.size() - NAMED_MAX) + " more" : "",
+                System.getProperty(Launcher.DRAIN_SECONDS) == null
+                        ? "raise drain-timeout to let calls finish"
+                        : "with checkpoints, they would not begin anew");
     }
 
     private List<Execution> others() {

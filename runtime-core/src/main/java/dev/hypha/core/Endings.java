@@ -78,6 +78,9 @@ final class Endings {
             call.reportNested(members.children());
         }
         @Nullable Failure reported = failure;
+        if (members != null && !members.programHashes().isEmpty()) {
+            call.reportPrograms(members.programHashes()); // also for a failure, whose checkpoint may lead to the result
+        }
         if (failure == null) {
             reported = call.succeeded(value);
         } else {

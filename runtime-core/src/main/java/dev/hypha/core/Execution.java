@@ -49,6 +49,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -252,6 +253,9 @@ abstract class Execution
 
     /// Reports that children outlast the call, and later that they are settled.
     abstract void reportNested(Children children);
+
+    /// Reports the hashes of the programs that it has started, before its outcome.
+    abstract void reportPrograms(Map<String, Long> hashes);
 
     /// Reports the result of the function.
     ///
@@ -549,9 +553,14 @@ abstract class Execution
     @Override
     public final void checkpoint(Object state) {
         Checkpoint made = Checkpoint.of(function(), state, unit.values());
-        if (!hasEnded()) {
+        if (takesCheckpoint()) {
             keep(made);
         }
+    }
+
+    /// One that is made of a program's cut-off output would spoil the next attempt.
+    final boolean takesCheckpoint() {
+        return !host.programs().areCutOff(this) && !hasEnded();
     }
 
     @Override
@@ -634,6 +643,7 @@ abstract class Execution
 
     @Override
     public final ChannelSender send(ChannelAddress address) {
+        host.node().awaitPeers(false);
         return host.channels().send(address, this);
     }
 

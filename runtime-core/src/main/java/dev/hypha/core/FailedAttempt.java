@@ -11,7 +11,10 @@ import dev.hypha.core.internal.caller.WaitReason;
 import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.code.UnitOffers;
 import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.core.internal.support.FunctionNames;
+import dev.hypha.spi.internal.Launcher;
 import dev.hypha.transport.Features;
+import java.util.Optional;
 
 /// An attempt of a spawned call that has ended without a result, and what follows it: the same attempt on another
 /// node, the next attempt, or the end of the call. [RetryDecision] contains the rules.
@@ -81,7 +84,18 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
             call.extras().search().restartWait();
         }
         call.extras().search().cameBack(needsSuccessor());
-        switch (decision()) {
+        RetryDecision decision = decision();
+        Optional<String> limit = decision == RetryDecision.GOES_ON ? limitOfEachWorker() : Optional.empty();
+        if (limit.isPresent()) {
+            Failure evicted = new Failure.Evicted(where(), limit.get());
+            new FailedAttempt(call, evicted, source, state).follow(RetryDecision.of(evicted, progressOf(call)));
+        } else {
+            follow(decision);
+        }
+    }
+
+    private void follow(RetryDecision decision) {
+        switch (decision) {
             case ANOTHER_NODE -> refused();
             case NODE_THAT_HAS_IT -> {
                 if (source instanceof CallerLink link
@@ -117,9 +131,28 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
             return RetryDecision.ANOTHER_NODE;
         }
         RetryDecision.Attempt attempt = progressOf(call);
+        if (attempt.repeatable()
+                && call.dispatcher.routing().health().isFaultOfNode(call, where(), failure, destinations())
+                && attempt.rules().whyNotAgain(failure).isEmpty()
+                && call.extras().history().excuseFaultOfNode()) {
+            return RetryDecision.GOES_ON;
+        }
         return isCutOff()
                 ? RetryDecision.ofCutOff(failure, where(), attempt, movesAfterCutOff())
                 : RetryDecision.of(failure, attempt);
+    }
+
+    /// Says why a call would be taken from each of its workers, such as for the time limit of their jobs.
+    private Optional<String> limitOfEachWorker() {
+        return Launcher.current()
+                .filter(run -> !(failure instanceof Failure.Threw)
+                        && run.hasOpened(call.node().id()))
+                .filter(_ -> !FunctionNames.isInternal(call.call().function().name()))
+                .flatMap(run -> call.extras().history().cutOff(where(), call.nanosSinceStart(), run));
+    }
+
+    private Destinations destinations() {
+        return call.dispatcher.routing().destinations();
     }
 
     private boolean mayHaveRun() {
@@ -159,8 +192,7 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
                         && !failure.code().equals(UnitOffers.MISSING)
                         && !failure.code().equals(NodeUnits.NO_FUNCTION));
         if (isBroken) {
-            Routing routing = call.dispatcher.routing();
-            routing.health().failed(call, where(), failure, routing.destinations());
+            call.dispatcher.routing().health().failed(call, where(), failure, destinations());
         }
         // The node of a key must learn of a success, and may have one after a lost connection. So such a call leaves it
         // only when it has thrown there twice. All callers then take the same way, and still share each run.

@@ -1,14 +1,18 @@
 package dev.hypha.core;
 
 import dev.hypha.Cancellation;
+import dev.hypha.core.internal.callee.ProcessTrees;
 import dev.hypha.core.internal.channels.ChannelEnd;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
+import dev.hypha.core.internal.frames.ProgramsFrame;
 import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.core.internal.support.Timers;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -47,8 +51,25 @@ final class Family {
     /// Set when the function of a call with a time limit begins.
     volatile @Nullable AttemptLimit limit;
 
-    /// Whether the call has ever started one of the [Programs].
-    volatile boolean hasPrograms;
+    /// Set when the call starts the first of its [Programs].
+    volatile @Nullable ProcessTrees programs;
+
+    /// Of the programs that it and its nested calls have started.
+    private volatile Map<String, Long> programHashes = Map.of();
+
+    Map<String, Long> programHashes() {
+        return programHashes;
+    }
+
+    synchronized void addPrograms(Map<String, Long> hashes) {
+        Map<String, Long> all = new HashMap<>(programHashes);
+        hashes.forEach((name, hash) -> {
+            if (all.size() < ProgramsFrame.PROGRAMS_MAX && name.length() <= ProgramsFrame.NAME_LENGTH_MAX) {
+                all.putIfAbsent(name, hash);
+            }
+        });
+        programHashes = Map.copyOf(all);
+    }
 
     /// The callers of the children. They are kept here, so that a child need not ask all of its ancestors.
     Callers callers(Execution owner) {

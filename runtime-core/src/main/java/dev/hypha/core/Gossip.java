@@ -65,6 +65,27 @@ public final class Gossip {
         return Set.copyOf(connections.keySet());
     }
 
+    /// Whether a node is connected at this moment, and runs calls.
+    ///
+    /// @param peer the node
+    /// @return false also for a client
+    public boolean hasWorker(NodeId peer) {
+        return has(peer, true);
+    }
+
+    /// Whether a node is connected at this moment, and runs no calls.
+    ///
+    /// @param peer the node
+    /// @return false also for a worker
+    public boolean hasClient(NodeId peer) {
+        return has(peer, false);
+    }
+
+    private boolean has(NodeId peer, boolean runsCalls) {
+        return connections.getOrDefault(peer, List.of()).stream()
+                .anyMatch(each -> each.peer().hello().runsCalls() == runsCalls);
+    }
+
     /// Sends a packet to a node if it is connected.
     ///
     /// @param to the node

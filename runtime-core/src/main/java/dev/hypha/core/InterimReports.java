@@ -7,11 +7,13 @@ import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.IdRing;
+import dev.hypha.core.internal.frames.ProgramsFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RangeFrame;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.IncomingFrame;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Turns what a callee reports before an outcome into events of the [OutgoingCalls], and answers its requests for
@@ -57,6 +59,15 @@ final class InterimReports {
         connection.consumed(frame.size());
     }
 
+    void onPrograms(IncomingFrame frame) {
+        Map<String, Long> hashes = ProgramsFrame.read(frame.body());
+        @Nullable SpawnedCall<?> call = calls.get(frame.id());
+        if (call != null) {
+            call.startedPrograms(hashes);
+        }
+        connection.consumed(frame.size());
+    }
+
     void onProgress(IncomingFrame frame) {
         @Nullable SpawnedCall<?> call = calls.get(frame.id());
         if (call != null && !call.isDone()) {
@@ -74,9 +85,13 @@ final class InterimReports {
 
     private void onStarted(long id, int flags, CallRanges consents) {
         @Nullable SpawnedCall<?> call = calls.get(id);
+        boolean awaitsConsent = (flags & ControlFlags.STARTED_AWAITS_PROCEED) != 0;
+        if (awaitsConsent && call != null && routing.balancing().takesBackFromFailing(call, link)) {
+            return;
+        }
         // from here on, losing the node means that the call may have run
         boolean starts = call != null && call.wins(Event.START, link);
-        if ((flags & ControlFlags.STARTED_AWAITS_PROCEED) == 0) {
+        if (!awaitsConsent) {
             return;
         }
         if (call != null && starts) {

@@ -5,6 +5,7 @@ import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.bridge.CrowdedHeap;
 import dev.hypha.core.internal.callee.CallRefusedException;
+import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.FunctionFrames;
 import dev.hypha.core.internal.callee.Stages;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
@@ -60,7 +61,7 @@ final class Invocation {
             return Endings.end(call, null, Stops.failure(call, false));
         }
         if (!(returned instanceof Thrown(Throwable thrown))) {
-            return call.hasFiles() ? endAfterFiles(call, returned) : Endings.end(call, returned, null);
+            return call.hasFiles() ? endAfterFiles(call, returned) : endWithResult(call, returned);
         }
         if (call.isInline()) { // the codec may have to generate code for the fields of the exception
             Thread.startVirtualThread(() -> ErrorGuard.untilMemory(() -> endWith(call, thrown)));
@@ -76,7 +77,36 @@ final class Invocation {
         } catch (CallRefusedException e) {
             return endWith(call, e);
         }
-        return Endings.end(call, sent, null);
+        return endWithResult(call, sent);
+    }
+
+    private static String endWithResult(Execution call, @Nullable Object result) {
+        @Nullable Failure cutOff = awaitCutOff(call);
+        if (cutOff instanceof Failure.Evicted && !call.isStopping()) { // a program may also catch the signal and finish
+            Programs.warnOfDoubtfulResult(call);
+            return Endings.end(call, result, null);
+        }
+        return cutOff == null ? Endings.end(call, result, null) : Endings.end(call, null, cutOff);
+    }
+
+    /// Returns the failure of a call whose programs the end of its job has cut off, or null. While that is not yet
+    /// known, the next call has its processor.
+    private static @Nullable Failure awaitCutOff(Execution call) {
+        if (!Programs.wereStartedBy(call)
+                || call.isInline()
+                || !call.host.programs().expectsSignal()) {
+            return null;
+        }
+        Endings.free(call, CalleeState.RESOURCES);
+        boolean isCutOff = call.host.programs().areCutOff(call);
+        if (call.isStopping()) {
+            return Stops.failure(call, false);
+        } else if (!isCutOff) {
+            return null;
+        }
+        return call.function().traits().idempotent()
+                ? new Failure.Moved(call.node())
+                : new Failure.Evicted(call.node(), "its job has ended, and the scheduler has signalled its programs");
     }
 
     /// Whether the function has returned a value, and not thrown.
@@ -85,6 +115,10 @@ final class Invocation {
     }
 
     private static String endWith(Execution call, Throwable thrown) {
+        @Nullable Failure cutOff = awaitCutOff(call);
+        if (cutOff != null) {
+            return Endings.end(call, null, cutOff);
+        }
         // First, because a throwable's methods may block: until the call has ended, it can be abandoned.
         Failure failure = failureOf(call, thrown);
         boolean isOfThisJvm = !(thrown instanceof CallRefusedException);

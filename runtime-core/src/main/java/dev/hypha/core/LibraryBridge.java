@@ -7,8 +7,10 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.bridge.PeerGate;
 import dev.hypha.core.internal.bridge.UnitHost;
 import dev.hypha.core.internal.caller.ClosureCallers;
+import dev.hypha.core.internal.caller.WaitReason;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
@@ -172,6 +174,38 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public boolean isPartialMesh() {
         return isPartialMesh;
+    }
+
+    @Override
+    public void peerGate(Optional<PeerGate> gate) {
+        parts.base().peerGate(gate.orElse(null));
+    }
+
+    @Override
+    public void awaitPeers() {
+        parts.base().awaitPeers(false);
+    }
+
+    @Override
+    public boolean hasOpenCalls() {
+        return parts.dispatcher().open().count() > 0;
+    }
+
+    @Override
+    public int callsWithoutWorker() {
+        return (int) parts.dispatcher().pending().all().stream()
+                .filter(call -> call.known().waits().reason().orElse(null) instanceof WaitReason.ExpectedNode)
+                .count();
+    }
+
+    @Override
+    public void sendNoCalls() {
+        parts.base().sendNoCalls();
+    }
+
+    @Override
+    public Runnable expectJobSignal() {
+        return parts.executions().host().programs().expectSignal();
     }
 
     @Override

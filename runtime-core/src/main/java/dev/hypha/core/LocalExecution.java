@@ -20,6 +20,7 @@ import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.WireWriter;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -161,6 +162,11 @@ final class LocalExecution extends Execution {
         if (spawned.wins(CallerState.Event.NESTED_REMAIN, this)) {
             children.whenSettled(spawned::nestedEnded);
         }
+    }
+
+    @Override
+    void reportPrograms(Map<String, Long> hashes) {
+        spawned.startedPrograms(hashes);
     }
 
     @Override

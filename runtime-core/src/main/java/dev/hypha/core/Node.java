@@ -279,6 +279,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public Explanation explain(Call<?> call) {
+        base.awaitPeers(true);
         return parts.routing()
                 .destinations()
                 .explain(base.units().routed(call), parts.dispatcher().open().lastNumber() + 1);
@@ -301,10 +302,11 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     <R> JoinScope<R> scope(ScopeWindow window, Scope.Spawner<R> spawner) {
         return new Scope<>(
                 this,
+                () -> base.awaitPeers(false),
                 spawner,
                 () -> new Speculation<>(parts.dispatcher()),
                 folder -> base.units().remembering(spec.bindings()).open(folder),
-                window,
+                base.sendsNoCalls() ? ScopeWindow.asMemoryAllows() : window,
                 spec.options().cancelGrace(),
                 parts.unsent().inputs());
     }
@@ -353,6 +355,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public List<NodeInfo> nodes() {
+        base.awaitPeers(true);
         return parts.peers().nodes();
     }
 

@@ -1,12 +1,16 @@
 package dev.hypha.core;
 
+import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.Placement;
+import dev.hypha.Strategy;
 import dev.hypha.codec.ForyCodec;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.bridge.PeerGate;
 import dev.hypha.core.internal.code.Agreements;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
@@ -20,6 +24,7 @@ import dev.hypha.security.Identity;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.internal.Launcher;
 import dev.hypha.transport.Hello;
 import dev.hypha.transport.Transport;
 import java.time.Duration;
@@ -50,10 +55,13 @@ final class NodeBase {
     private volatile TaskCheckpointSink checkpointSink = TaskCheckpointSink.NONE;
     private volatile List<String> logContextKeys = List.of();
     private volatile Duration reconnectGrace = Duration.ZERO;
+    private volatile @Nullable PeerGate peerGate;
+    private volatile boolean sendsNoCalls;
 
     /// @param runtime the node as tasks see it
     /// @param bridge the node as libraries see it
     NodeBase(NodeSpec spec, DistributedRuntime runtime, NodeBridge bridge) {
+        Launcher.current().ifPresent(Launcher::checkNewNode);
         this.spec = spec;
         this.runtime = runtime;
         NodeSpec.NodeIdentity identity = spec.identity();
@@ -242,5 +250,38 @@ final class NodeBase {
 
     Agreements agreements() {
         return agreements;
+    }
+
+    void peerGate(@Nullable PeerGate gate) {
+        peerGate = gate;
+    }
+
+    /// Passes the [PeerGate], if there is one.
+    void awaitPeers(boolean needsAll) {
+        @Nullable PeerGate gate = peerGate;
+        if (gate != null) {
+            gate.pass(needsAll);
+        }
+    }
+
+    /// The same for a call. One that may run anywhere, or that names its node, takes the connections as they come.
+    void awaitPeers(Call<?> call) {
+        if (peerGate != null) {
+            Placement placement = call.placement();
+            awaitPeers(placement.rejecting()
+                    || (placement.rules().node().isEmpty()
+                            && (call.options().idempotencyKey().isPresent()
+                                    || !(placement.strategy() instanceof Strategy.LeastLoaded)
+                                    || !placement.rules().preferred().isEmpty())));
+        }
+    }
+
+    void sendNoCalls() {
+        sendsNoCalls = true;
+    }
+
+    /// Whether this is the node of a dry run.
+    boolean sendsNoCalls() {
+        return sendsNoCalls;
     }
 }

@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.FunctionHealth;
+import dev.hypha.core.internal.caller.MissingProgram;
 import dev.hypha.core.internal.caller.WarmNodes;
 import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.placement.internal.Chooser;
@@ -72,9 +73,32 @@ final class NodeHealth {
             FunctionHealth health = known == null ? new FunctionHealth() : known;
             synchronized (health) {
                 health.failed(where, spawned.sequence(), text, others, nowMillis());
+                if (MissingProgram.isCauseOf(failure)) {
+                    health.lacksProgram(where, spawned.sequence(), nowMillis());
+                }
             }
             return health;
         });
+    }
+
+    /// Whether an exception is the fault of its node and not of its input, and the call has another node left.
+    boolean isFaultOfNode(SpawnedCall<?> spawned, NodeId where, Failure failure, Destinations destinations) {
+        Call<?> call = spawned.call();
+        return failure instanceof Failure.Threw
+                && isFree(call)
+                && !spawned.hasKey()
+                && (MissingProgram.isCauseOf(failure) || avoids(call, where))
+                && !spawned.known().history().failedNodes().containsAll(destinations.others(call, where));
+    }
+
+    private boolean avoids(Call<?> call, NodeId where) {
+        @Nullable FunctionHealth health = of(call);
+        if (health == null) {
+            return false;
+        }
+        synchronized (health) {
+            return health.avoided().containsKey(where);
+        }
     }
 
     /// Records that a call has succeeded on a node.
@@ -97,7 +121,18 @@ final class NodeHealth {
             return Set.of(); // a key stays with the node that remembers it
         }
         synchronized (health) {
-            return health.skipped(nowMillis());
+            return health.skipped(nowMillis(), call.function().traits().idempotent());
+        }
+    }
+
+    /// Whether a node should get no call but its trials, which only the placement of a new attempt chooses.
+    boolean isFailing(Call<?> call, NodeId where) {
+        @Nullable FunctionHealth health = of(call);
+        if (health == null || !isFree(call) || call.options().idempotencyKey().isPresent()) {
+            return false;
+        }
+        synchronized (health) {
+            return health.isFailing(where);
         }
     }
 

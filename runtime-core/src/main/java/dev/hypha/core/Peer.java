@@ -49,6 +49,8 @@ final class Peer implements AutoCloseable {
     /// The functions that the node could run when its last connection was lost.
     private volatile Abilities lastAbilities = Abilities.UNKNOWN;
     private volatile String lastError = "not tried yet";
+    private volatile boolean hasFailed;
+    private volatile boolean hasConnected;
     private volatile boolean closed;
 
     @GuardedBy("this")
@@ -103,6 +105,7 @@ final class Peer implements AutoCloseable {
                     }
                 }
                 lastError = error;
+                hasFailed = true;
                 refused = e.isFinal();
                 turnedAway = e.isRefusal() && e.code() != TransportException.Code.WRONG_CLUSTER;
                 reachedNanos = null;
@@ -145,6 +148,7 @@ final class Peer implements AutoCloseable {
             retire(line.link(), unwanted()); // calls may have been sent over it before this thread continued
         }
         routing.destinations().changed();
+        hasConnected = true;
         return line;
     }
 
@@ -265,6 +269,10 @@ final class Peer implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         });
+    }
+
+    boolean isUntried() {
+        return !hasFailed && !hasConnected;
     }
 
     boolean isConnected() {

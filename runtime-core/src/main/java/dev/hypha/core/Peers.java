@@ -149,6 +149,13 @@ public final class Peers {
         return connected;
     }
 
+    /// Counts the nodes whose first attempt to connect has not ended.
+    ///
+    /// @return their number
+    public long untried() {
+        return peers.values().stream().filter(Peer::isUntried).count();
+    }
+
     /// Explains to people why nodes are not connected.
     ///
     /// @return endpoint and last error of each node that is not connected

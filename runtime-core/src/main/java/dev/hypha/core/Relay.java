@@ -120,9 +120,19 @@ record Relay(Execution task) implements RelayedCall {
 
     @Override
     public void keep(WireReader checkpoint) {
-        if (!task.hasEnded()) {
+        if (task.takesCheckpoint()) {
             task.keep(Checkpoint.read(checkpoint));
         }
+    }
+
+    @Override
+    public void startsProgram(Optional<String> name) {
+        task.host.programs().startsInChild(task, name);
+    }
+
+    @Override
+    public void programsEnded(int stillRunning) {
+        task.host.programs().endedInChild(task, stillRunning);
     }
 
     @Override

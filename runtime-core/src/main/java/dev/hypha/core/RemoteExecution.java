@@ -21,6 +21,7 @@ import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.core.internal.frames.ProgramsFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.core.internal.scheduling.Caller;
@@ -32,6 +33,7 @@ import dev.hypha.transport.Features;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
 import dev.hypha.transport.internal.ManagedConnection;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -214,6 +216,13 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
         if (session.knows(Features.NESTED_AND_BACKLOG)) {
             session.managed().sendWithoutWaiting(new NestedFrame(callId, true));
             children.whenSettled(() -> session.managed().sendWithoutWaiting(new NestedFrame(callId, false)));
+        }
+    }
+
+    @Override
+    void reportPrograms(Map<String, Long> hashes) {
+        if (session.knows(Features.PROGRAMS)) {
+            session.managed().sendWithoutWaiting(new ProgramsFrame(callId, hashes));
         }
     }
 

@@ -37,6 +37,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -226,6 +227,19 @@ sealed class SpawnedCall<R> extends ChildCall<R>
     void progressed(Progress progress) {
         extras().progressed(progress);
         tellProgress();
+    }
+
+    /// Records the programs that have made its result, and so also that of its parent.
+    void startedPrograms(Map<String, Long> hashes) {
+        extras().startedPrograms(hashes);
+        if (parent != null) {
+            parent.family().addPrograms(hashes);
+        }
+    }
+
+    @Override
+    public Map<String, Long> programs() {
+        return known().programs();
     }
 
     /// Keeps a checkpoint, unless another attempt has replaced the one that has made it.

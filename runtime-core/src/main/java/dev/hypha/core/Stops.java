@@ -107,7 +107,8 @@ final class Stops {
     /// Whether a call fails even if its function returns a value, because that may be only a part of its result.
     static boolean discardsResult(Execution call) {
         @Nullable Family members = call.familyOrNull();
-        return members != null && (AttemptLimit.failureOf(call) != null || (members.hasPrograms && call.isStopping()));
+        return members != null
+                && (AttemptLimit.failureOf(call) != null || (members.programs != null && call.isStopping()));
     }
 
     /// The failure of a call that was stopped.

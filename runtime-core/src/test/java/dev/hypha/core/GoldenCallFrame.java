@@ -22,6 +22,7 @@ import dev.hypha.core.internal.frames.FunctionsFrame;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.core.internal.frames.ProgramsFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RangeFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
@@ -179,6 +180,7 @@ enum GoldenCallFrame {
     PROCEED_RANGE(new RangeFrame(new ControlFrame(FrameType.PROCEED, 0, 9), 300), 300),
     CANCEL(new ControlFrame(FrameType.CANCEL, 0, 9), null),
     CANCEL_EXPIRED(new ControlFrame(FrameType.CANCEL, ControlFlags.CANCEL_EXPIRED, 9), null),
+    PROGRAMS(new ProgramsFrame(9, Map.of("sox", 7L, "/opt/ocr", -1L)), Map.of("sox", 7L, "/opt/ocr", -1L)),
     NESTED_REMAIN(new NestedFrame(9, true), null),
     NESTED_ENDED(new NestedFrame(9, false), null),
     BACKLOG(
@@ -264,6 +266,7 @@ enum GoldenCallFrame {
             }
             case CHECKPOINT -> Checkpoint.read(in);
             case PROGRESS -> ProgressFrame.read(in);
+            case PROGRAMS -> ProgramsFrame.read(in);
             case FACTS -> FactsFrame.read(in);
             case FUNCTIONS -> FunctionsFrame.read(in);
             case UNSENT -> UnsentFrame.read(in);

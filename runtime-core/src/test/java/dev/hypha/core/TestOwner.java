@@ -12,6 +12,7 @@ import dev.hypha.core.internal.scheduling.Caller;
 import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.spi.FunctionDescriptor;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +122,9 @@ final class TestOwner extends Execution {
     String key() {
         return "";
     }
+
+    @Override
+    void reportPrograms(Map<String, Long> hashes) {}
 
     @Override
     void reportNested(Children children) {}

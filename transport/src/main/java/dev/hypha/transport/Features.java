@@ -81,6 +81,9 @@ public final class Features {
     /// A SPAWN frame may contain the place of a call in its tree.
     public static final long TREES = 1 << 25;
 
+    /// A callee sends PROGRAMS.
+    public static final long PROGRAMS = 1 << 26;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -107,6 +110,7 @@ public final class Features {
             | FILES
             | LENIENT_OWNERS
             | TREES
+            | PROGRAMS
             | GRAPH_FINGERPRINTS;
 
     private Features() {}

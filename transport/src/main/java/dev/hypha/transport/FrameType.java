@@ -84,5 +84,8 @@ public final class FrameType {
     /// A message about the files of calls, in either direction.
     public static final byte FILE = 52;
 
+    /// The programs that a call has started.
+    public static final byte PROGRAMS = 53;
+
     private FrameType() {}
 }

@@ -169,7 +169,7 @@ final class MemberTable {
     List<Row> draw(int count, @Nullable Row except) {
         List<Row> drawn = new ArrayList<>(count);
         List<Row> neighbours = neighbours();
-        int wanted = Math.min(count, neighbours.size() - (except != null && isNeighbour(except) ? 1 : 0));
+        int wanted = Math.min(count, neighbours.size() - (except != null && isAmong(neighbours, except) ? 1 : 0));
         while (drawn.size() < wanted) {
             Row row = neighbours.get(random.nextInt(neighbours.size()));
             if (row != except && !drawn.contains(row)) {
@@ -179,8 +179,9 @@ final class MemberTable {
         return drawn;
     }
 
-    private boolean isNeighbour(Row row) {
-        return row.status().isPresent() && row != self && (isNeighbour == null || isNeighbour.test(row.id()));
+    /// The limit is not asked again, as another thread may have changed its answer.
+    private boolean isAmong(List<Row> neighbours, Row row) {
+        return isNeighbour == null ? row.status().isPresent() && row != self : neighbours.contains(row);
     }
 
     /// Draws different neighbours at random that are not suspected. Returns fewer if most nodes

@@ -6,6 +6,7 @@ import dev.hypha.spi.WireException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -119,9 +120,16 @@ public final class Membership {
 
     /// Lets this node probe only some nodes, and gossip only with them. Of the others it knows what those say.
     ///
-    /// @param isNeighbour asked within [#on]; once it is true for a node, it must stay so
+    /// @param isNeighbour asked within [#on]; a node may get one more probe after it has become false
     public void limitNeighbours(Predicate<NodeId> isNeighbour) {
         table.limitNeighbours(isNeighbour);
+    }
+
+    /// Lets this node skip the periodic exchanges of the full state, whose size grows with the cluster.
+    ///
+    /// @param needsNews asked within [#on], when an exchange is due
+    public void syncOnlyWhile(BooleanSupplier needsNews) {
+        synchronizer.onlyWhile(needsNews);
     }
 
     /// Handles an event.

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +41,17 @@ final class Synchronizer {
     private long answersSinceMillis;
     private int answers;
     private int returns;
+    private BooleanSupplier needsNews = () -> true;
 
     Synchronizer(MembershipOptions options, MemberTable table, RandomGenerator random, PacketSender sender) {
         this.options = options;
         this.table = table;
         this.random = random;
         this.sender = sender;
+    }
+
+    void onlyWhile(BooleanSupplier condition) {
+        needsNews = condition;
     }
 
     void start(long nowMillis) {
@@ -89,7 +95,7 @@ final class Synchronizer {
             tryJoin(nowMillis);
         }
         if (nowMillis >= nextSyncMillis) {
-            for (Row partner : table.draw(1, null)) {
+            for (Row partner : needsNews.getAsBoolean() ? table.draw(1, null) : List.<Row>of()) {
                 sender.sync(PacketType.SYNC_REQUEST, partner.id(), false);
             }
             nextSyncMillis = nowMillis + jittered(syncIntervalMillis());

@@ -3,13 +3,21 @@ package dev.hypha.spi.internal;
 import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// `hypha run`, as the runtime sees it from inside the program that it has started. Thread safe.
 public abstract class Launcher {
     /// The property by which a worker learns the bytes of memory that it may use, where no container shows them.
     public static final String GRANTED_MEMORY = "hypha.run.granted-memory";
+
+    /// The property by which it learns the bytes of disk that it may fill, where the disk itself has more.
+    public static final String GRANTED_DISK = "hypha.run.granted-disk";
+
+    /// The property with the seconds that a scheduler leaves its calls after SIGTERM.
+    public static final String DRAIN_SECONDS = "hypha.run.drain-seconds";
 
     private static volatile Optional<Launcher> current = Optional.empty();
 
@@ -34,6 +42,36 @@ public abstract class Launcher {
     public Map<String, String> conditions() {
         return Map.of();
     }
+
+    /// The image of the workers' containers.
+    ///
+    /// @param digests those that have run so far
+    public record Image(String name, Set<String> digests) {}
+
+    /// Empty unless the user has chosen one.
+    public abstract Optional<Image> image();
+
+    /// The hashes that a program has on the present workers. Empty if none of them has it, or none is there.
+    public abstract Set<Long> hashesOfProgram(String name);
+
+    /// A limit that each worker has, such as the time of its job.
+    ///
+    /// @param text the cause and the remedy
+    /// @param hadWholeWorker whether the attempt began with its worker, so that no later one could have more time
+    public record Limit(String text, boolean hadWholeWorker) {}
+
+    /// Says which limit has ended the worker of an attempt, if one has.
+    ///
+    /// @param startedNanos when the attempt began
+    public abstract Optional<Limit> limitThatEnded(NodeId worker, long startedNanos);
+
+    /// The workers that have started after a time.
+    public abstract List<NodeId> workersSince(long nanos);
+
+    /// Called before a node starts in this JVM.
+    ///
+    /// @throws IllegalStateException if it could run functions in a dry run
+    public abstract void checkNewNode();
 
     /// Counts a result that a scope has taken from an earlier run.
     public abstract void countRemembered(Call<?> call);

@@ -1,5 +1,6 @@
 package dev.hypha.spi.internal;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +19,10 @@ public final class LocalDisk {
     private static final Logger LOG = LoggerFactory.getLogger(LocalDisk.class);
     private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs", "devtmpfs");
     private static final Set<Path> REPORTED = ConcurrentHashMap.newKeySet();
+    private static final long COUNT_PERIOD_NANOS = 1_000_000_000;
+
+    private static long countedNanos = System.nanoTime() - COUNT_PERIOD_NANOS;
+    private static long usedBytes;
 
     private LocalDisk() {}
 
@@ -28,6 +35,32 @@ public final class LocalDisk {
     /// The folder that a key names, or else the [#defaultFolder].
     public static Path folder(Map<String, String> values, DeclaredKey key) {
         return Optional.ofNullable(values.get(key.text())).map(Path::of).orElseGet(LocalDisk::defaultFolder);
+    }
+
+    /// The room in a folder for temporary files. A pod is evicted at its own limit, which its disk does not show.
+    public static long freeBytes(Path folder) {
+        long onDisk = folder.toFile().getUsableSpace();
+        @Nullable Long granted = Long.getLong(Launcher.GRANTED_DISK);
+        return granted == null ? onDisk : Math.clamp(granted - usedBytes(), 0, onDisk);
+    }
+
+    private static synchronized long usedBytes() {
+        if (System.nanoTime() - countedNanos >= COUNT_PERIOD_NANOS) {
+            usedBytes = bytesIn(defaultFolder().toFile());
+            countedNanos = System.nanoTime();
+        }
+        return usedBytes;
+    }
+
+    /// Files come and go meanwhile, which `Files.walk` would take for an error.
+    private static long bytesIn(File file) {
+        if (Files.isSymbolicLink(file.toPath())) {
+            return 0;
+        }
+        File @Nullable [] entries = file.listFiles();
+        return entries == null
+                ? file.length()
+                : Stream.of(entries).mapToLong(LocalDisk::bytesIn).sum();
     }
 
     static Path choose(Path temporary, Path other, Predicate<Path> isMemory) {

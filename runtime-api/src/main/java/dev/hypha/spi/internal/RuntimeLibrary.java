@@ -20,6 +20,7 @@ public final class RuntimeLibrary implements Library {
                 operation("cancel", Needs.CANCEL)));
         for (String question : List.of(
                 "avoidances",
+                "program-hash",
                 "task-events",
                 "end-task-events",
                 "nodes",

@@ -41,7 +41,7 @@ public final class RealMembership {
                 () -> {});
         var _ = control.watch((_, events) -> events.forEach(listener));
         node.farewell(control::leave);
-        control.start(CombinedDiscovery.of(List.of()));
+        control.start(CombinedDiscovery.of(List.of()), false);
     }
 
     /// Tells the others that the node drains.

@@ -2,6 +2,7 @@ package dev.hypha.blobs.internal;
 
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.TemporaryFolder;
 import java.io.IOException;
@@ -23,7 +24,7 @@ final class BlobFiles {
 
     /// The room on the disk.
     long freeBytes() {
-        return parent.toFile().getUsableSpace();
+        return LocalDisk.freeBytes(parent);
     }
 
     /// Creates an empty file that [#add] can turn into a blob.

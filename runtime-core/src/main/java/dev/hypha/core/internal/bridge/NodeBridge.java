@@ -121,6 +121,28 @@ public interface NodeBridge {
     /// Whether workers may be unable to reach each other, while clients reach all of them.
     boolean isPartialMesh();
 
+    /// Sets what the node passes before it uses other nodes.
+    void peerGate(Optional<PeerGate> gate);
+
+    /// Passes that gate, as a call does that may run anywhere.
+    void awaitPeers();
+
+    /// Whether a call that the node has spawned has no outcome yet.
+    boolean hasOpenCalls();
+
+    /// The calls of this node that no worker has, and that wait for one.
+    int callsWithoutWorker();
+
+    /// Lets the calls of the program stay on this node without an outcome, for a dry run. Those of libraries still
+    /// run.
+    void sendNoCalls();
+
+    /// Prepares the node for a scheduler that sends SIGTERM to each of its processes. The outcomes of calls that
+    /// have started programs then wait for a moment.
+    ///
+    /// @return what must run as soon as this JVM gets the signal
+    Runnable expectJobSignal();
+
     /// How long its calls wait for a worker that is not connected.
     Duration placementTimeout();
 

@@ -62,6 +62,14 @@ public interface RelayedCall {
     /// Gives the caller the checkpoint that fills the rest of a message.
     void keep(WireReader checkpoint);
 
+    /// Records that the function starts a program.
+    ///
+    /// @param name that of `ProgramFiles.nameOf`
+    void startsProgram(Optional<String> name);
+
+    /// Records that some of its programs have ended. It is told before a checkpoint.
+    void programsEnded(int stillRunning);
+
     /// Returns what the thread throws to end the call with a failure of the other process.
     RuntimeException endWith(Failure failure);
 }

@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.hypha.core.internal.scheduling.ProgramLoad;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 /// Reads the [ProgramLoad] from the system. Not thread-safe.
 public final class ChildPrograms {
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final int SIGTERM = 15;
 
     private Map<Long, Long> nanosByPid = Map.of();
     private long lastNanos;
@@ -59,6 +61,14 @@ public final class ChildPrograms {
                 < Math.min(
                         inContainer,
                         bytes(lines("/proc/meminfo"), "MemAvailable:").orElse(total));
+    }
+
+    /// Whether a process ignores SIGTERM. Only Linux says that.
+    static boolean ignoresTermination(ProcessHandle process) {
+        return lines("/proc/" + process.pid() + "/status").stream()
+                .filter(line -> line.startsWith("SigIgn:"))
+                .anyMatch(line ->
+                        new BigInteger(line.substring("SigIgn:".length()).strip(), 16).testBit(SIGTERM - 1));
     }
 
     /// Unlike processor times, this also sees programs that end between two readings. Only Linux says it.

@@ -3,9 +3,13 @@ package dev.hypha.core.internal.caller;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.code.UnitOffers;
+import dev.hypha.spi.internal.Launcher;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +17,28 @@ import org.jspecify.annotations.Nullable;
 /// thread may read it, so its collections are replaced, not changed.
 
 public final class AttemptHistory {
+    /// Callers skip a node that lacks a program at once, so even many such nodes cost a call only a few attempts.
+    private static final int FAULTS_OF_NODES_MAX = 10;
+
+    private static final int LIMITS_MET_MAX = 3;
+
     private int attempt = 1;
     private int moves;
     private volatile @Nullable Failure lastRun;
     private volatile Set<NodeId> failedNodes = Set.of();
     private volatile List<NodeId> lostNodes = List.of();
+    private volatile List<CutOff> cutOffs = List.of();
+    private volatile @Nullable NewWorker newWorker;
     private volatile boolean isResent;
+    private int faultsOfNodes;
 
     /// Set by the thread that receives a checkpoint.
     private volatile boolean hasProgressed;
+
+    /// An attempt whose worker was taken away.
+    private record CutOff(NodeId worker, long startedNanos, long ranNanos) {}
+
+    private record NewWorker(int attempt, long sinceNanos) {}
 
     /// Continues the count of a library that has stored the call.
     public void resumeAt(int storedAttempt) {
@@ -85,6 +102,39 @@ public final class AttemptHistory {
     /// Notes that the current attempt has got further than the ones before it.
     void progressed() {
         hasProgressed = true;
+        cutOffs = List.of();
+    }
+
+    /// Counts a failure that its node is to blame for, and returns whether the call may go on without an attempt.
+    public boolean excuseFaultOfNode() {
+        return ++faultsOfNodes <= FAULTS_OF_NODES_MAX;
+    }
+
+    /// Records that a worker of `hypha run` was taken from an attempt. A limit is known only after the end of its
+    /// worker, so the earlier attempts decide.
+    ///
+    /// @return the limit, if it has ended two attempts that had a whole worker, and this one has run about as long
+    public Optional<String> cutOff(NodeId worker, long ranNanos, Launcher run) {
+        long now = System.nanoTime();
+        List<Launcher.Limit> whole = new ArrayList<>();
+        for (CutOff each : cutOffs) {
+            run.limitThatEnded(each.worker, each.startedNanos).ifPresent(limit -> {
+                newWorker = new NewWorker(attempt + 1, now);
+                if (limit.hadWholeWorker() && ranNanos >= each.ranNanos / 2) {
+                    whole.add(limit);
+                }
+            });
+        }
+        cutOffs = Stream.concat(cutOffs.stream(), Stream.of(new CutOff(worker, now - ranNanos, ranNanos)))
+                .toList();
+        return whole.size() + 1 >= LIMITS_MET_MAX ? Optional.of(whole.getLast().text()) : Optional.empty();
+    }
+
+    /// The time after which the worker of this attempt must have started, if the rest of an older one's job has
+    /// been too short for the call.
+    public OptionalLong needsWorkerSince() {
+        @Nullable NewWorker needed = newWorker;
+        return needed != null && needed.attempt == attempt ? OptionalLong.of(needed.sinceNanos) : OptionalLong.empty();
     }
 
     /// Counts a lost node against the call, unless the call has made progress since the last one. Then it is not what

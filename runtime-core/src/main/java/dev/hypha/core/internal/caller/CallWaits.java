@@ -50,7 +50,7 @@ public final class CallWaits {
         return reason != null;
     }
 
-    Optional<WaitReason> reason() {
+    public Optional<WaitReason> reason() {
         return Optional.ofNullable(reason);
     }
 

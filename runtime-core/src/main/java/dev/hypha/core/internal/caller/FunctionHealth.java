@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// 2. It is *avoided*, which is reported, when its failed calls have succeeded elsewhere, or when more trials have
 ///    failed than the failures of other nodes can explain.
 ///
-/// One success on the node ends both.
+/// One success on the node ends both. A node that cannot start a program needs only one failure for each step.
 public final class FunctionHealth {
     static final int FAILURES_IN_ROW = 3;
     static final long PAUSE_FIRST_MILLIS = 100;
@@ -46,21 +46,31 @@ public final class FunctionHealth {
         int succeededOnRetry;
         long succeededElsewhere;
         long failedElsewhere;
+        boolean lacksProgram;
         boolean avoided;
 
         boolean isSkipped() {
-            return inRow >= FAILURES_IN_ROW;
+            return inRow >= FAILURES_IN_ROW || lacksProgram;
         }
 
         void judge() {
             double failureRate = (failedElsewhere + 1.0) / (failedElsewhere + succeededElsewhere + 2.0);
+            avoided |= lacksProgram && (succeededOnRetry > 0 || (inRow >= FAILURES_IN_ROW && succeededElsewhere > 0));
             avoided |= isSkipped()
                     && succeededElsewhere + succeededOnRetry >= FAILURES_IN_ROW
                     && Math.pow(failureRate, failedTrials + succeededOnRetry) < CHANCE_MAX;
         }
 
+        /// Whether a call there would almost certainly fail.
+        boolean isBroken() {
+            return avoided || (lacksProgram && inRow >= FAILURES_IN_ROW);
+        }
+
         String describe() {
-            return "its last " + inRow + " calls of the function have failed"
+            return (inRow == 1
+                            ? "its last call of the function has"
+                            : "its last " + inRow + " calls of the function have")
+                    + " failed"
                     + (avoided ? ", while calls succeed on other nodes" : "") + "; the last one: " + lastFailure;
         }
     }
@@ -94,6 +104,19 @@ public final class FunctionHealth {
         }
     }
 
+    /// Adds to [#failed] that the node could not start a program.
+    public void lacksProgram(NodeId node, long sequence, long nowMillis) {
+        @Nullable Failing there = failing.get(node);
+        if (there == null) {
+            return; // it fails everywhere
+        }
+        if (!there.isSkipped()) {
+            there.sinceSequence = sequence;
+            there.nextTrialMillis = nowMillis + there.pauseMillis;
+        }
+        there.lacksProgram = true;
+    }
+
     /// Records a successful attempt.
     ///
     /// @param failedAt the nodes on which earlier attempts of the same call have failed
@@ -112,14 +135,22 @@ public final class FunctionHealth {
     }
 
     /// The nodes that should get no call now.
-    public Set<NodeId> skipped(long nowMillis) {
+    ///
+    /// @param mayRepeat whether the call can run again if it fails. No other call is the trial of an avoided node
+    public Set<NodeId> skipped(long nowMillis, boolean mayRepeat) {
         Set<NodeId> skipped = new HashSet<>();
         failing.forEach((node, each) -> {
-            if (each.isSkipped() && nowMillis - each.nextTrialMillis < 0) {
+            if (each.isSkipped() && (nowMillis - each.nextTrialMillis < 0 || (each.isBroken() && !mayRepeat))) {
                 skipped.add(node);
             }
         });
         return skipped;
+    }
+
+    /// Whether a node is skipped, also if its next trial is due.
+    public boolean isFailing(NodeId node) {
+        @Nullable Failing there = failing.get(node);
+        return there != null && there.isSkipped();
     }
 
     /// Records that a call goes to a node. If the node is skipped, this is its trial.

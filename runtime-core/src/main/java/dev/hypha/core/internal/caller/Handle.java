@@ -12,6 +12,7 @@ import dev.hypha.core.internal.support.TimeLimit;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
@@ -265,6 +266,11 @@ public abstract class Handle<R> implements JoinHandle<R> {
         } else {
             stage.complete(value(ended));
         }
+    }
+
+    /// The hashes of the programs that have made its result, by their names.
+    public Map<String, Long> programs() {
+        return Map.of();
     }
 
     /// Whether the current attempt has certainly not started.

@@ -37,6 +37,7 @@ public final class Scope<R> implements JoinScope<R> {
     private static final String CLOSED = "the scope is cancelled or closed and spawns no more";
 
     private final DistributedRuntime node;
+    private final Runnable awaitPeers;
     private final Supplier<Spawner<R>> speculation;
     private final Function<Path, RememberedResults> remembering;
     private final ScopeCalls<R> calls;
@@ -57,6 +58,7 @@ public final class Scope<R> implements JoinScope<R> {
 
     public Scope(
             DistributedRuntime node,
+            Runnable awaitPeers,
             Spawner<R> spawning,
             Supplier<Spawner<R>> speculation,
             Function<Path, RememberedResults> remembering,
@@ -68,6 +70,7 @@ public final class Scope<R> implements JoinScope<R> {
         this.spawning = spawning;
         this.speculation = speculation;
         this.node = node;
+        this.awaitPeers = awaitPeers;
         this.calls = new ScopeCalls<>(window, cancelGrace);
         this.common = calls.new Batch<>();
     }
@@ -110,7 +113,8 @@ public final class Scope<R> implements JoinScope<R> {
         Handle<R> spawned = start(call);
         return key.hasChangedFile()
                 ? spawned
-                : new StoringHandle<>(spawned, result -> known.add(key, call, result), known::noteFailure);
+                : new StoringHandle<>(
+                        spawned, result -> known.add(key, call, result, spawned.programs()), known::noteFailure);
     }
 
     private Handle<R> start(Call<R> call) {
@@ -296,6 +300,7 @@ public final class Scope<R> implements JoinScope<R> {
         if (calls.counts().spawned() > 0) {
             throw new IllegalStateException("the deadline of a scope must be set before its first call, was " + time);
         }
+        awaitPeers.run(); // the time does not include the wait for the first worker of a run
         limit = limit.orSooner(TimeLimit.of(time));
         return this;
     }

@@ -35,11 +35,14 @@ public final class ScopeWindow {
     /// Null for a fixed window.
     private final @Nullable IntPredicate memoryIsShort;
 
+    private final boolean isAdaptive;
+
     private int size;
     private int peak = SIZE_MIN;
     private long endedBefore;
 
-    private ScopeWindow(int size, @Nullable IntPredicate memoryIsShort) {
+    private ScopeWindow(int size, @Nullable IntPredicate memoryIsShort, boolean isAdaptive) {
+        this.isAdaptive = isAdaptive;
         this.size = size;
         this.memoryIsShort = memoryIsShort;
     }
@@ -48,7 +51,7 @@ public final class ScopeWindow {
         if (size < 1) {
             throw new IllegalArgumentException("the window of a scope must be at least 1, was " + size);
         }
-        return new ScopeWindow(size, null);
+        return new ScopeWindow(size, null, false);
     }
 
     /// A window that stops growing when a third of the heap that is free now is taken.
@@ -57,11 +60,16 @@ public final class ScopeWindow {
     }
 
     static ScopeWindow adaptive(IntPredicate memoryIsShort) {
-        return new ScopeWindow(SPARE, memoryIsShort);
+        return new ScopeWindow(SPARE, memoryIsShort, true);
+    }
+
+    /// A window for calls that never end, as in a dry run.
+    public static ScopeWindow asMemoryAllows() {
+        return new ScopeWindow(Integer.MAX_VALUE, new HeapMark(Heap::read)::isPassed, false);
     }
 
     boolean isAdaptive() {
-        return memoryIsShort != null;
+        return isAdaptive;
     }
 
     int size() {

@@ -9,7 +9,9 @@ import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.placement.internal.SpreadCounts;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.LongFunction;
@@ -37,6 +39,7 @@ public final class SpawnExtras {
     private volatile boolean isHandedOver;
     private volatile @Nullable Object savedArguments;
     private volatile Progress progress = Progress.NONE;
+    private volatile Map<String, Long> programs = Map.of();
     private volatile @Nullable Checkpoint checkpoint;
     private @Nullable Checkpoint restoredCheckpoint;
 
@@ -195,6 +198,17 @@ public final class SpawnExtras {
 
     public Progress progress() {
         return progress;
+    }
+
+    /// Adds those of an attempt.
+    public void startedPrograms(Map<String, Long> hashes) {
+        Map<String, Long> all = new HashMap<>(programs);
+        all.putAll(hashes);
+        programs = Map.copyOf(all);
+    }
+
+    public Map<String, Long> programs() {
+        return programs;
     }
 
     /// Sets the checkpoint from which the first attempt continues.

@@ -5,6 +5,7 @@ import dev.hypha.Failure;
 import dev.hypha.Outcome;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -146,6 +147,11 @@ public abstract class SpeculativeHandle<R> extends Handle<R> {
     /// No copy is added after the original has ended, but one may be added just then.
     private synchronized Handle<R> lastSpawned() {
         return Objects.requireNonNullElse(copy, original);
+    }
+
+    @Override
+    public final Map<String, Long> programs() {
+        return (hasSucceeded(original) ? original : lastSpawned()).programs();
     }
 
     @Override

@@ -30,6 +30,7 @@ final class Lookups {
     private final Map<Kind, Set<String>> names = new EnumMap<>(Kind.class);
     private final Set<Kind> computed = EnumSet.noneOf(Kind.class);
     private Variation variation = Variation.NONE;
+    private boolean startsPrograms;
 
     /// The names that are constants.
     Set<String> named(Kind kind) {
@@ -43,6 +44,10 @@ final class Lookups {
 
     Variation variation() {
         return variation;
+    }
+
+    boolean startsPrograms() {
+        return startsPrograms;
     }
 
     void read(MethodModel method) {
@@ -66,6 +71,7 @@ final class Lookups {
                 case "java/lang/reflect/Method.invoke", "java/lang/invoke/MethodHandles.lookup" ->
                     computed.add(Kind.METHOD);
                 case "java/util/ResourceBundle.getBundle" -> computed.add(Kind.RESOURCE);
+                case "dev/hypha/TaskContext.run", "dev/hypha/TaskContext.start" -> startsPrograms = true;
                 default -> readOther(call);
             }
         }

@@ -16,6 +16,7 @@ import java.util.function.Function;
 /// @param variables the names of environment variables
 /// @param fields the static fields that other code sets, each with whether the reached code changes it too
 /// @param readsData whether the program's own code reads files, a database or the web
+/// @param startsPrograms whether that code starts programs through its `TaskContext`
 public record Reach(
         Map<String, Long> parts,
         Set<String> ownTypes,
@@ -23,7 +24,8 @@ public record Reach(
         Set<String> variables,
         Map<String, Boolean> fields,
         Variation variation,
-        boolean readsData) {
+        boolean readsData,
+        boolean startsPrograms) {
     /// Marks a jar whose resources are whatever lay beside its sources.
     public static final String BESIDE_SOURCES = "META-INF/hypha-beside-sources";
 

@@ -90,7 +90,8 @@ final class ReachSearch {
                 namesOf(Kind.VARIABLE),
                 fields,
                 lookups.variation().orStronger(libraries.drawsRandomNumbers() ? Variation.POSSIBLE : Variation.NONE),
-                graph.mentioned().stream().anyMatch(DATA_READER.asMatchPredicate()));
+                graph.mentioned().stream().anyMatch(DATA_READER.asMatchPredicate()),
+                lookups.startsPrograms());
     }
 
     private boolean isWrittenByUser(MethodModel method) {

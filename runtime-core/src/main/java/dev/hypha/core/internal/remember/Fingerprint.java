@@ -58,6 +58,17 @@ record Fingerprint(SortedMap<String, Long> parts, long hash) {
         return kept.keySet().removeIf(counts.negate()) ? of(kept) : this;
     }
 
+    /// The same with further parts.
+    Fingerprint with(Map<String, Long> more) {
+        Map<String, Long> all = new HashMap<>(parts);
+        all.putAll(more);
+        return more.isEmpty() ? this : of(all);
+    }
+
+    Fingerprint withoutTools() {
+        return only(name -> PartKind.of(name) != PartKind.TOOL);
+    }
+
     Fingerprint onlyCode() {
         return only(name -> PartKind.of(name) == PartKind.CODE);
     }

@@ -43,6 +43,7 @@ final class FunctionWatch {
     private Fingerprint last = Fingerprint.of(Map.of());
     private Variation variation = Variation.POSSIBLE;
     private boolean readsData;
+    private boolean startsPrograms;
 
     /// What the fingerprint is for.
     ///
@@ -83,6 +84,11 @@ final class FunctionWatch {
         return variation;
     }
 
+    /// Known after [#fingerprint].
+    synchronized Tools tools() {
+        return new Tools(startsPrograms, surroundings.runsInThisJvm());
+    }
+
     /// Whether the code itself shows how two runs could differ. Known after [#fingerprint].
     synchronized boolean mayDiffer() {
         return variation != Variation.NONE || readsData;
@@ -111,6 +117,7 @@ final class FunctionWatch {
                 properties = reach.properties();
                 variation = reach.variation();
                 readsData = reach.readsData();
+                startsPrograms = reach.startsPrograms();
                 return parts;
             }
         }

@@ -9,14 +9,18 @@ enum PartKind {
     /// A value that the code asks for: a static field, a bound object, a property or a variable.
     VALUE,
     /// What counts for any code, such as the locale.
-    ENVIRONMENT;
+    ENVIRONMENT,
+    /// One of the [Tools].
+    TOOL;
 
     private static final Pattern OF_VALUE = Pattern.compile("(static field|object bound for|property|variable) .*");
     private static final Pattern OF_ENVIRONMENT =
             Pattern.compile("time zone|locale|charset|(setting|option|nodes with|zone and locale) .*");
 
     static PartKind of(String name) {
-        if (OF_VALUE.matcher(name).matches()) {
+        if (Tools.isPart(name)) {
+            return TOOL;
+        } else if (OF_VALUE.matcher(name).matches()) {
             return VALUE;
         }
         return OF_ENVIRONMENT.matcher(name).matches() ? ENVIRONMENT : CODE;

@@ -44,16 +44,20 @@ public final class RememberedResults {
     private final ScopeRound round;
     private final ResultChoice choice;
     private final Map<CallKey, Integer> occurrencesInFirstFormat = new ConcurrentHashMap<>();
+    private final Map<WithTools, Long> hashesWithTools = new ConcurrentHashMap<>();
     private final FileDigests digests = new FileDigests();
     private final LongAdder found = new LongAdder();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    private record WithTools(long function, long fingerprint, Map<String, Long> tools) {}
 
     /// A call, and the code and conditions with which it would run now.
     public static final class Key {
         private final CallKey call;
         private final CallKey inFirstFormat;
         private final Fingerprint fingerprint;
+        private final Tools tools;
         private final boolean isOfOtherScope;
         private final ArgumentFiles files;
 
@@ -61,8 +65,10 @@ public final class RememberedResults {
                 CallKey call,
                 CallKey inFirstFormat,
                 Fingerprint fingerprint,
+                Tools tools,
                 boolean isOfOtherScope,
                 ArgumentFiles files) {
+            this.tools = tools;
             this.files = files;
             this.isOfOtherScope = isOfOtherScope;
             this.call = call;
@@ -124,14 +130,19 @@ public final class RememberedResults {
             CallKey key = withFiles(call, files, () -> CallKey.of(call, codecs.apply(call)));
             FunctionWatch watch = watches.computeIfAbsent(call.function(), watching);
             Fingerprint fingerprint = watch.fingerprint();
-            store(call.function(), fingerprint);
+            var _ = store(call.function(), fingerprint);
             ScopeRound.Turn turn = round.next(key, watch.variation());
             if (turn.skipped() > 0 && !turn.isOfOtherScope()) {
                 warnOfNewRound(call.function());
             }
             CallKey numbered = key.repeated(turn.number());
             return Optional.of(new Key(
-                    numbered, inFirstFormat(call, turn).orElse(numbered), fingerprint, turn.isOfOtherScope(), files));
+                    numbered,
+                    inFirstFormat(call, turn).orElse(numbered),
+                    fingerprint,
+                    watch.tools(),
+                    turn.isOfOtherScope(),
+                    files));
         } catch (RuntimeException | StackOverflowError e) {
             if (!files.hasUnreadable()) {
                 warnOnce("stored", e);
@@ -164,12 +175,28 @@ public final class RememberedResults {
         return call.function().declaredOptions().hasFiles() ? DataFiles.with(form, coding) : coding.get();
     }
 
-    private void store(FunctionDescriptor<?, ?> function, Fingerprint fingerprint) {
+    private boolean store(FunctionDescriptor<?, ?> function, Fingerprint fingerprint) {
         try {
-            earlier.fingerprints().add(function.id(), fingerprint);
+            return earlier.fingerprints().add(function.id(), fingerprint);
         } catch (CheckpointException e) {
             warnOnce("stored", e); // the results of a folder that is read-only are still good
+            return false;
         }
+    }
+
+    /// A later run can compare the tools of a result only if the folder has their fingerprint. Otherwise the result
+    /// is stored without them.
+    private ResultKey withTools(Key key, FunctionDescriptor<?, ?> function, Map<String, Long> programs) {
+        Map<String, Long> tools = key.tools.partsOf(programs);
+        if (tools.isEmpty()) {
+            return key.ofResult();
+        }
+        long hash = hashesWithTools.computeIfAbsent(new WithTools(function.id(), key.fingerprint.hash(), tools), _ -> {
+            choice.compareToolsAgain();
+            Fingerprint whole = key.fingerprint.with(tools);
+            return (store(function, whole) ? whole : key.fingerprint).hash();
+        });
+        return new ResultKey(key.call, hash);
     }
 
     /// The result of an earlier run.
@@ -212,7 +239,7 @@ public final class RememberedResults {
                     .filter(each -> each.key().isUnrecorded())
                     .forEach(all::add);
         }
-        return choice.among(all, function, key.fingerprint);
+        return choice.among(all, function, key.fingerprint, key.tools);
     }
 
     /// The codec fills a field that was added or renamed with zero, which no call has returned.
@@ -232,19 +259,22 @@ public final class RememberedResults {
     }
 
     /// Encodes a result now, and stores it soon. It may wait for the disk.
-    public <R> void add(Key key, Call<R> call, @Nullable R result) {
+    ///
+    /// @param programs the hashes of those that have made it
+    public <R> void add(Key key, Call<R> call, @Nullable R result, Map<String, Long> programs) {
         try {
+            ResultKey stored = withTools(key, call.function(), programs);
             WireWriter out =
                     new WireWriter(codecs.apply(call).forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
             ScopedValue.where(SharedValues.STORING, true).run(() -> {
-                var _ = withFiles(call, new ResultFiles(folder, key.ofResult()), () -> {
+                var _ = withFiles(call, new ResultFiles(folder, stored), () -> {
                     call.function().writeResult(result, out);
                     return out;
                 });
             });
             byte[] bytes = new byte[out.buffer().position()];
             out.buffer().get(0, bytes);
-            writer.add(key.ofResult(), bytes);
+            writer.add(stored, bytes);
         } catch (RuntimeException e) {
             warnOnce("stored", e);
         }

@@ -8,15 +8,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /// Chooses the stored result that a call gets, and says why it gets none or a doubtful one. Thread safe.
 ///
-/// A result fits if it was made with the same code and conditions. Those of the first format were stored under the rule
-/// that conditions do not count, so only changed code discards them.
+/// A result fits if it was made with the same code, conditions and [Tools]. Those of the first format were stored under
+/// the rule that conditions do not count, so only changed code discards them.
 final class ResultChoice {
     private static final Logger LOG = NodeLog.of(ResultChoice.class);
 
@@ -25,7 +28,11 @@ final class ResultChoice {
     private final StoredFingerprints fingerprints;
     private final RememberOptions options;
     private final Map<Comparison, Boolean> compared = new ConcurrentHashMap<>();
+    private final Set<Comparison> checkedForTools = ConcurrentHashMap.newKeySet();
+    private final Queue<Accepted> accepted = new ConcurrentLinkedQueue<>();
     private volatile boolean keeps;
+
+    private record Accepted(Fingerprint stored, FunctionDescriptor<?, ?> function, Tools tools) {}
 
     /// @param stored the fingerprint in the key of a result
     private record Comparison(long function, long stored, long current) {}
@@ -44,7 +51,7 @@ final class ResultChoice {
     }
 
     /// @param all the results of the call, the newest first
-    Optional<Stored> among(List<Stored> all, FunctionDescriptor<?, ?> function, Fingerprint current) {
+    Optional<Stored> among(List<Stored> all, FunctionDescriptor<?, ?> function, Fingerprint current, Tools tools) {
         if (all.isEmpty()) {
             return Optional.empty();
         }
@@ -52,30 +59,58 @@ final class ResultChoice {
                 .filter(each -> each.key().fingerprint() == current.hash())
                 .findFirst()
                 .or(() -> all.stream()
-                        .filter(each -> fits(each.key(), function, current))
+                        .filter(each -> fits(each.key(), function, current, tools))
                         .findFirst());
         if (fitting.isEmpty()) {
-            warnOfChange(all.getFirst().key(), function, current);
+            warnOfChange(all.getFirst().key(), function, current, tools);
             return keeps ? Optional.of(all.getFirst()) : Optional.empty();
         } else if (fitting.get().key().isUnrecorded()) {
             warnOfUnrecorded(fitting.get().key(), function, current);
+        } else if (checkedForTools.add(
+                new Comparison(function.id(), fitting.get().key().fingerprint(), 0))) {
+            warnIfWithoutTools(fitting.get().key(), function, tools);
         }
         return fitting;
     }
 
-    private boolean fits(ResultKey result, FunctionDescriptor<?, ?> function, Fingerprint current) {
+    private boolean fits(ResultKey result, FunctionDescriptor<?, ?> function, Fingerprint current, Tools tools) {
         if (fingerprints.hashOf(function.id(), result) == current.hash()) {
             return true;
-        } else if (!result.isUnrecorded() && options.ignored().isEmpty()) {
-            return false;
         }
         return compared.computeIfAbsent(
                 new Comparison(function.id(), result.fingerprint(), current.hash()),
                 _ -> storedWith(result, function)
                         .filter(stored -> result.isUnrecorded()
                                 ? stored.onlyCode().equals(current.onlyCode())
-                                : stored.equals(current))
+                                : stored.withoutTools().equals(current) && hasItsTools(stored, function, tools))
                         .isPresent());
+    }
+
+    private boolean hasItsTools(Fingerprint stored, FunctionDescriptor<?, ?> function, Tools tools) {
+        boolean has = stored.with(tools.nowFor(stored)).equals(stored);
+        if (has) {
+            accepted.add(new Accepted(stored, function, tools));
+        }
+        return has;
+    }
+
+    /// Compares the tools of the results that are in use again, since a worker has only now come that can show
+    /// them.
+    void compareToolsAgain() {
+        for (Accepted each : List.copyOf(accepted)) {
+            Fingerprint now = each.stored.with(each.tools.nowFor(each.stored));
+            if (!now.equals(each.stored) && accepted.remove(each)) {
+                compared.clear();
+                if (!keeps) {
+                    LOG.warn(
+                            "HYP-CKPT-010 results of {} in {} were used before a worker could show that this has changed:"
+                                    + " {}. So this run mixes old and new results; run it again to replace the old ones",
+                            each.function.name(),
+                            folder,
+                            now.changesSince(each.stored));
+                }
+            }
+        }
     }
 
     private Optional<Fingerprint> storedWith(ResultKey result, FunctionDescriptor<?, ?> function) {
@@ -102,9 +137,20 @@ final class ResultChoice {
         }
     }
 
-    private void warnOfChange(ResultKey result, FunctionDescriptor<?, ?> function, Fingerprint current) {
+    private void warnIfWithoutTools(ResultKey result, FunctionDescriptor<?, ?> function, Tools tools) {
+        if (fingerprints.find(function.id(), result).filter(tools::areMissingIn).isPresent()
+                && use.isFirstWarning("tools")) {
+            LOG.warn(
+                    "HYP-CKPT-011 {} has results that do not record the programs or the image that have made them."
+                            + " They are used; delete the folder if those have changed",
+                    folder);
+        }
+    }
+
+    private void warnOfChange(ResultKey result, FunctionDescriptor<?, ?> function, Fingerprint code, Tools tools) {
         if (use.isFirstWarning(function.toString() + keeps)) {
             Optional<Fingerprint> stored = storedWith(result, function);
+            Fingerprint current = code.with(stored.map(tools::nowFor).orElse(Map.of()));
             LOG.warn(
                     "HYP-CKPT-010 since results of {} were stored in {}, this has changed: {}. {}",
                     function.name(),

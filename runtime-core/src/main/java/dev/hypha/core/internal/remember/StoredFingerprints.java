@@ -39,8 +39,8 @@ final class StoredFingerprints {
         return HexFormat.of().toHexDigits(function) + "-" + HexFormat.of().toHexDigits(hash);
     }
 
-    /// Stores a fingerprint if it is new.
-    synchronized void add(long function, Fingerprint fingerprint) {
+    /// Stores a fingerprint if it is new, and returns whether the folder has it.
+    synchronized boolean add(long function, Fingerprint fingerprint) {
         String name = nameOf(function, fingerprint.hash());
         boolean isFirst = firstByFunction.putIfAbsent(function, fingerprint.hash()) == null;
         if (!pieces.containsKey(name) && (isFirst || added < ADDED_MAX)) {
@@ -50,6 +50,7 @@ final class StoredFingerprints {
             inMemory.put(name, fingerprint); // the folder may be read-only
             store.save(piece, fingerprint.write());
         }
+        return pieces.containsKey(name);
     }
 
     /// The fingerprint of a result. One of the first format belongs to the first that its function had here, so

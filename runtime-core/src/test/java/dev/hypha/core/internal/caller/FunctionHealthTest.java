@@ -31,7 +31,7 @@ class FunctionHealthTest {
     /// @return whether it failed
     private boolean call(Predicate<NodeId> fails) {
         now += 10;
-        Set<NodeId> skipped = health.skipped(now);
+        Set<NodeId> skipped = health.skipped(now, true);
         NodeId node = NODES.stream()
                 .filter(each -> !skipped.contains(each))
                 .findFirst()
@@ -83,7 +83,7 @@ class FunctionHealthTest {
             call(_ -> bad);
             assertEquals(Map.of(), health.avoided());
         }
-        assertEquals(Set.of(), health.skipped(now));
+        assertEquals(Set.of(), health.skipped(now, true));
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import dev.hypha.core.internal.bridge.FileCarrier.Trouble;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.FileReference;
+import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.spi.internal.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ final class FileDisk {
     }
 
     long freeBytes() throws IOException {
-        return folder.path().toFile().getUsableSpace();
+        return LocalDisk.freeBytes(folder.path());
     }
 
     void checkRoom(FileReference file) throws IOException {

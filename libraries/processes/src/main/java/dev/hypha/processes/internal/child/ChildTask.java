@@ -12,6 +12,7 @@ import dev.hypha.Shared;
 import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.callee.ProcessTrees;
+import dev.hypha.core.internal.callee.ProgramFiles;
 import dev.hypha.core.internal.callee.TaskFolder;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.OutcomeFrame;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.MDC;
 
@@ -48,6 +50,7 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
     private final Thread thread = Thread.currentThread();
     private final ProcessTrees programs = new ProcessTrees();
     private final Map<String, Object> sharedByKey = new ConcurrentHashMap<>();
+    private final AtomicInteger programsKnownToRun = new AtomicInteger();
     private volatile boolean hasPrograms;
     private boolean ended;
 
@@ -149,6 +152,10 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
 
     @Override
     public void checkpoint(Object state) {
+        int running = programs.running().size();
+        if (programsKnownToRun.getAndSet(running) > running) {
+            tell(Kind.PROGRAMS_ENDED, out -> out.writeVarInt(running));
+        }
         tell(Kind.CHECKPOINT, Checkpoint.of(function, state, child.values)::write);
     }
 
@@ -169,6 +176,8 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
     @Override
     public Process start(ProcessBuilder program) throws IOException {
         hasPrograms = true;
+        programsKnownToRun.incrementAndGet();
+        tell(Kind.PROGRAM, out -> out.writeString(ProgramFiles.nameOf(program).orElse("")));
         return programs.start(program);
     }
 

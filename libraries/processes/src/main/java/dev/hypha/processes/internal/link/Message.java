@@ -41,6 +41,10 @@ public record Message(Kind kind, WireReader body) {
         STACK,
         PROGRESS,
         CHECKPOINT,
+        /// The name of a program that the function starts, or an empty text.
+        PROGRAM,
+        /// How many programs still run, after some have ended.
+        PROGRAMS_ENDED,
         /// The key of a shared value that the function waits for.
         SHARED,
         /// A [LogLine].

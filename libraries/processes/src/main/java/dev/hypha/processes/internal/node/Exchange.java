@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +140,8 @@ final class Exchange {
             case STACK -> call.isAt(child.isAt(OutcomeFrame.readStack(in)));
             case PROGRESS -> call.task().report(new Progress(in.readLong(), in.readLong(), in.readText()));
             case CHECKPOINT -> call.keep(in);
+            case PROGRAM -> call.startsProgram(Optional.of(in.readText()).filter(name -> !name.isEmpty()));
+            case PROGRAMS_ENDED -> call.programsEnded(in.readVarInt());
             case SHARED -> share(in.readText());
             default -> child.handle(message);
         }
