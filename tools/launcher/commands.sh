@@ -78,6 +78,13 @@ Workers that start and end with the program:
       --workdir=DIR          The folder on each host in which functions run
                                (default: the home).
       --host-defaults        Let hosts keep their own time zone and locale.
+      --prepare=COMMAND      A command of the shell that sets variables on each
+                               host, as in 'module load ffmpeg'.
+      --idle-timeout=TIME    Give a scheduler's workers back after so long
+                               without a call, as in 5m; they return when calls
+                               wait.
+      --dry-run              Start none; list what is remembered, would run,
+                               and would be asked for.
 
 They run on this machine, or over SSH:
       --ssh=HOSTS            One on each of these hosts, as in big-1,ann@big-2:
@@ -90,6 +97,8 @@ Or on Kubernetes:
       --context=NAME         The context of kubectl (default: the current one).
       --namespace=NAME       Their namespace (default: that of the context).
       --image=IMAGE          Their image (default: eclipse-temurin:25-jre).
+      --java-image=IMAGE     Copy Java from this image, such as eclipse-temurin:
+                               25-jre, if --image has none.
       --pod-template=FILE    A Pod in YAML with the rest, such as volumes, GPUs
                                or tolerations.
 
@@ -98,6 +107,8 @@ Or on Slurm:
                                allocation, through srun.
       --slurm-option=OPTION  An option for srun, as in --slurm-option=--time=2:
                                00:00; repeat for more.
+      --own-jobs             Ask for jobs although the program itself runs in
+                               one.
 
 Or a cluster that runs already:
       --deploy-key=FILE      A key of 'hypha unit keygen' that its workers

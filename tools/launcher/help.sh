@@ -232,6 +232,8 @@ batches in turns with the jars of a release, such as 19e2b4a; that SYSTEM is hyp
               rmat-SCALE, or the common part of the names of a .v and a .e file of LDBC Graphalytics
   nodes [NUMBER...]
               what a node costs among 10 and 100, and how soon they notice a death
+  idle-workers [NUMBER...]
+              what an idle worker of hypha run costs among 10 and 100, of which all others are stand-ins
   durable [--short]
               durable calls on PostgreSQL, against a bare SQL loop and db-scheduler
   code        shared values, units and WebAssembly, against plain calls, a bare socket and bare Endive

@@ -107,6 +107,7 @@ class Errands {
         return switch (words[0]) {
             case "await" -> awaitWorkers(Integer.parseInt(words[1]));
             case "anywhere" -> runtime.spawn(ErrandsCalls.worker()).join();
+            case "on" -> runtime.spawn(ErrandsCalls.worker().on(Placement.onNode(new NodeId(words[1])))).join();
             case "edition" -> everywhere(ErrandsCalls.edition());
             case "relay" -> everywhere(ErrandsCalls.relay(words[1]));
             case "children-stay" -> everywhere(ErrandsCalls.childrenStay());

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class RunFixture {
     static final Path PRIMES = Programs.HOME.resolve("samples/scripts/Primes.java");
     static final Path PROBE = program("Probe.java");
+    static final Path PAGES = program("Pages.java");
     static final String PRIMES_RESULT = "78498 primes below a million";
 
     /// Shared, so that each program is compiled once.

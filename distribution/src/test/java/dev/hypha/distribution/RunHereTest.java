@@ -2,6 +2,7 @@ package dev.hypha.distribution;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.testkit.internal.Await;
@@ -165,5 +166,17 @@ class RunHereTest extends RunFixture {
                 .filter(line -> line.matches("result( \\d+){3}"))
                 .map(line -> Long.valueOf(line.split(" ", -1)[index]))
                 .toList();
+    }
+
+    @Test
+    void aDryRunListsWhatIsRememberedAndWouldRunAndStartsNothing() throws Exception {
+        run("--workers=1", PAGES, 2, "echo read").endsWith(0);
+
+        String output =
+                run("--dry-run", "--report=calls.jsonl", PAGES, 40, "echo read").endsWith(0);
+
+        assertHas(output, "would start 2 workers on this machine", "2 remembered, 38 would run", "number=3, number=4");
+        assertFalse(output.contains("begins"), output);
+        assertEquals(40, Files.readAllLines(folder.resolve("calls.jsonl")).size());
     }
 }

@@ -95,6 +95,15 @@ class RunOnKubernetesTest extends SchedulerSuite {
     }
 
     @Override
+    long machines() throws InterruptedException {
+        return user.admin("get", "pods", "--output=jsonpath={.items[*].status.phase}")
+                .replace("Succeeded", "")
+                .strip()
+                .split(" +", -1)
+                .length;
+    }
+
+    @Override
     void evict() throws Exception {
         user.evict(Await.value(() -> user.list("pods"), pods -> pods.size() == 1)
                 .getFirst()
@@ -140,6 +149,39 @@ class RunOnKubernetesTest extends SchedulerSuite {
         errands.await("exceeded quota");
         assertThumbnailsEqualThoseOfAPlainLoop(errands);
         finish(errands);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("long")
+    void hostsReplaceAPodWhoseSidecarOutlastsTheWorker() throws Exception {
+        Path template = Files.writeString(folder.resolve("pod.yaml"), """
+                spec:
+                  securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
+                  containers:
+                    - name: worker
+                    - name: proxy
+                      image: %s
+                      command: [sh, -c, 'trap exit TERM; sleep 3600 & wait']
+                      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+                """.formatted(KubernetesUser.IMAGE));
+        ChildJvm errands = errandsOnAll(1, "--pod-template=" + template);
+
+        user.admin("exec", user.list("pods").getFirst(), "--container=worker", "--", "sh", "-c", "kill 1");
+
+        errands.await("the worker is back");
+        assertEquals(worker(1), ask(errands, "anywhere"));
+        finish(errands);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("long")
+    void hostsTakeTheirJavaFromAnInitContainer() throws Exception {
+        ChildJvm probe = start(1, "--java-image=" + KubernetesUser.IMAGE, PROBE);
+
+        assertEquals("[/hypha-java]", ask(probe, "property java.home"));
+        finish(probe);
         assertNothingIsLeft();
     }
 

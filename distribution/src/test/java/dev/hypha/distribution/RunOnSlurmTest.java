@@ -79,10 +79,76 @@ class RunOnSlurmTest extends SchedulerSuite {
         return "(Resources|Priority)";
     }
 
+    @Override
+    long machines() throws InterruptedException {
+        return jobs("%i").size();
+    }
+
     /// An urgent job that needs all nodes preempts it.
     @Override
     void evict() throws InterruptedException {
         runOnController("srun", "--partition=urgent", "--nodes=3", "--exclusive", "--input=none", "true");
+    }
+
+    /// The program answers SIGTERM as `sox` does. Only its first run waits.
+    @Test
+    void hostsWhoseJobEndsDoNotPassHalfOfAProgramsOutputForItsResult() throws Exception {
+        Path begun = folder.resolve("begun");
+        String script = "trap 'exit 0' TERM; printf first; mkdir " + begun + " && sleep 600; echo ' second'";
+        ChildJvm run = start(1, PAGES, 1, script);
+        Await.until(run::output, () -> Files.exists(begun));
+
+        runOnController("scancel", jobs("%i").getFirst());
+
+        assertHas(run.endsWith(0), "outcome: first second", "the worker is lost (its job was cancelled)");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsWhoseJobsAreTooShortFailTheCallAndNameTheLimit() throws Exception {
+        ChildJvm run = start(1, PAGES, 1, "sleep 3600");
+
+        for (int job = 1; job <= 3; job++) {
+            int begun = job;
+            Await.until(run::output, () -> linesWith(run, "page 1 begins") == begun);
+            String id = runOnController("squeue", "--noheader", "--states=running", "--format=%i");
+            runOnController("scontrol", "update", "JobId=" + id.strip(), "EndTime=now+2");
+        }
+
+        assertHas(run.await("outcome: "), "time limit", "--time");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsAreNotWaitedForWhileAllResultsAreRememberedAndAreWhenOneIsNot() throws Exception {
+        start(1, PAGES, 2, "echo read").endsWith(0);
+        Await.value(this::machines, count -> count == 0);
+        runOnController("sbatch", "--nodes=3", "--exclusive", "--output=/dev/null", "--wrap=sleep 600");
+        String other = jobs("%i").getFirst();
+
+        assertHas(start(1, PAGES, 2, "echo read").endsWith(0), "2 results remembered");
+        ChildJvm more = start(1, PAGES, 3, "echo read");
+        more.await("no worker runs that could show whether sh has changed");
+        runOnController("scancel", other);
+
+        assertHas(more.endsWith(0), "running on worker-1", "1 succeeded; 2 results remembered");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsDivideWholeNodesOrGetJobsOfTheirOwn() throws Exception {
+        List<String> wholeNode = List.of("salloc", "--nodes=1", "--exclusive");
+        ChildJvm step = startWithin(wholeNode, 1, ERRANDS, THUMBNAILS);
+        assertEquals(
+                "[" + ask(step, "processors").replaceAll("\\D", "") + "]",
+                jobs("%C").toString());
+        finish(step);
+
+        ChildJvm own = startWithin(wholeNode, 1, "--own-jobs", ERRANDS, THUMBNAILS);
+        ask(own, "await 1");
+        assertEquals(2, machines());
+        finish(own);
+        assertNothingIsLeft();
     }
 
     @Test

@@ -83,6 +83,23 @@ class RunOverSshTest extends RunFixture {
     }
 
     @Test
+    void aHostTakesTheVariablesOfItsPreparationAndItsTemporaryFolder() throws Exception {
+        Path scratch = Files.createDirectories(folder.resolve("it's scratch"));
+        usedHost("one", "");
+        String prepare =
+                "echo loading; while kill -0 $PPID; do sleep 1; done >/dev/null 2>&1 & export STAGE='a b' TMPDIR=\""
+                        + scratch + "\"";
+
+        String output = runOn("one", "--prepare", prepare, PAGES, 1, "echo $STAGE in $PWD")
+                .endsWith(0);
+        String failed = runOn("one", "--prepare", "echo no such module; false", PAGES, 1, "")
+                .endsWith(1);
+
+        assertHas(output, "outcome: a b in " + scratch);
+        assertHas(failed, "no such module", "--prepare has failed");
+    }
+
+    @Test
     void aHostWithoutAHomeUsesAPrivateFolderAndMayKeepItsZone() throws Exception {
         Path foreign = Files.createDirectories(folder.resolve("foreign"));
         host("homeless", "export HOME=/proc/none TZ=America/Lima TMPDIR=" + folder);

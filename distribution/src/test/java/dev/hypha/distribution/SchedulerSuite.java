@@ -18,6 +18,9 @@ abstract class SchedulerSuite extends HostsSuite {
     /// A part of the scheduler's words for a worker that waits for room.
     abstract String lackOfRoom();
 
+    /// The jobs or pods that the scheduler holds for the run, or has queued.
+    abstract long machines() throws InterruptedException;
+
     /// Lets the scheduler take the host of the only worker away.
     abstract void evict() throws Exception;
 
@@ -69,6 +72,21 @@ abstract class SchedulerSuite extends HostsSuite {
 
         assertTheBatchSucceeds(errands);
         assertEquals(3, linesWith(errands, "worker-1: the worker is back"), errands::output);
+    }
+
+    @Test
+    @Tag("long")
+    void hostsThatAreIdleAreGivenBackAndReturnWhenCallsWait() throws Exception {
+        ChildJvm errands = errandsOnAll(2, "--idle-timeout=10s");
+        assertEquals("[true, true]", ask(errands, "share 1000"));
+
+        errands.await("giving back 1 worker");
+        Await.value(this::machines, count -> count == 1);
+        assertEquals(times(1, worker(1)), ask(errands, "selecting !none"));
+        assertEquals(worker(2), ask(errands, "on " + worker(2)));
+
+        assertFalse(finish(errands).contains("is lost"), errands::output);
+        assertNothingIsLeft();
     }
 
     static void awaitStartsOfTheHeldCall(ChildJvm errands, int starts) {

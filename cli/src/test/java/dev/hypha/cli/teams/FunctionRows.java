@@ -40,6 +40,7 @@ final class FunctionRows {
             dev.hypha.cluster.past            no  no  no  yes yes
             dev.hypha.cluster.processor-uses  no  no  no  yes yes
             dev.hypha.cluster.processors      no  no  no  yes yes
+            dev.hypha.cluster.program-hash    no  no  no  yes yes
             dev.hypha.cluster.release         no  no  no  yes yes
             dev.hypha.cluster.stack           no  no  no  yes yes
             dev.hypha.cluster.task-events     no  no  no  yes yes

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The options that choose one kind of other machines for the workers.
 sealed interface HostOptions permits SshOptions, KubernetesOptions, SlurmOptions {
-    /// Each has a few processes and threads on this machine, and a connection to each other one.
+    /// Each has three processes and three threads on this machine.
     int SCHEDULED_MAX = 500;
 
     /// The option that asks for these machines.
@@ -19,7 +19,7 @@ sealed interface HostOptions permits SshOptions, KubernetesOptions, SlurmOptions
     /// Describes the hosts, and starts nothing yet.
     ///
     /// @throws IllegalArgumentException if an option is missing or wrong
-    HostGroup hosts(HostSetup setup);
+    HostGroup hosts(HostSetup setup) throws InterruptedException;
 
     /// The names of the workers that a scheduler starts.
     ///

@@ -38,6 +38,12 @@ final class KubernetesOptions implements HostOptions {
     private @Nullable String image;
 
     @Option(
+            names = "--java-image",
+            paramLabel = "IMAGE",
+            description = "Copy Java from this image, such as eclipse-temurin:25-jre, if --image has none.")
+    private @Nullable String javaImage;
+
+    @Option(
             names = "--pod-template",
             paramLabel = "FILE",
             description = "A Pod in YAML with the rest, such as volumes, GPUs or tolerations.")
@@ -50,13 +56,15 @@ final class KubernetesOptions implements HostOptions {
 
     @Override
     public HostGroup hosts(HostSetup setup) {
-        List<String> names = scheduledWorkers(count, "--context, --namespace, --image and --pod-template need");
+        List<String> names =
+                scheduledWorkers(count, "--context, --namespace, --image, --java-image and --pod-template need");
         RunJob job = new RunJob(
                 HostOptions.newJobName(),
                 names.size(),
                 new PodTemplate(
                         Optional.ofNullable(template).map(KubernetesOptions::read),
                         Optional.ofNullable(image),
+                        Optional.ofNullable(javaImage),
                         setup.size()),
                 new Kubectl(Optional.ofNullable(context), Optional.ofNullable(namespace)),
                 setup.grace(),
@@ -66,7 +74,7 @@ final class KubernetesOptions implements HostOptions {
                 HostGroup.Kind.KUBERNETES,
                 setup.on(names.stream().map(name -> new PodMachine(name, pool)).toList()),
                 false,
-                job::close);
+                pool);
     }
 
     private static String read(Path file) {

@@ -8,11 +8,14 @@ import dev.hypha.cli.internal.run.program.MainMethod;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.report.CallReport;
+import dev.hypha.cli.internal.run.report.DryRun;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.Summary;
 import dev.hypha.cli.internal.run.worker.RunLog;
 import dev.hypha.cli.internal.run.worker.RunPolicy;
+import dev.hypha.cli.internal.run.workers.DryWorkers;
 import dev.hypha.cli.internal.run.workers.Workers;
+import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.Console;
 import dev.hypha.console.Tokens;
@@ -30,7 +33,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One run: starts the workers, runs the program, and cleans up when the JVM ends.
@@ -41,13 +46,17 @@ final class Run extends Launcher {
     private static final String FULL_HEAP_REMEDY =
             "spawn many calls in a scope, which holds only some at a time, or set JDK_JAVA_OPTIONS=-Xmx...";
 
-    private final RunDescription description;
+    /// Bound while a client of the run starts.
+    private static final ScopedValue<Boolean> OPENING = ScopedValue.newInstance();
 
+    private final RunDescription description;
     private final Program program;
     private final Workers workers;
     private final Messages messages;
     private final Summary summary = new Summary();
     private final Optional<CallReport> report;
+    private final Optional<DryRun> dryRun;
+    private final Map<String, Set<Long>> programHashes = new ConcurrentHashMap<>();
     private final List<RuntimeListener> listeners = new ArrayList<>(List.of(summary));
     private final Set<NodeId> clients = ConcurrentHashMap.newKeySet();
     private final String defaultsAtStart = JvmDefaults.text();
@@ -59,6 +68,8 @@ final class Run extends Launcher {
         this.program = description.program();
         this.report = report;
         report.ifPresent(listeners::add);
+        dryRun = workers instanceof DryWorkers ? Optional.of(new DryRun()) : Optional.empty();
+        dryRun.ifPresent(listeners::add);
         listeners.add(new UnsentState(program.jars(), cache, name -> !sendsVariable(name), messages));
         this.workers = workers;
         this.messages = messages;
@@ -80,6 +91,7 @@ final class Run extends Launcher {
         Launcher.install(this);
         new FullHeapExit("the program", FULL_HEAP_REMEDY, FULL_HEAP).start();
         summary.begin();
+        dryRun.ifPresent(it -> it.watch(() -> System.exit(0)));
         hasReturned = main.run(arguments);
         return hasReturned ? 0 : 1;
     }
@@ -92,7 +104,7 @@ final class Run extends Launcher {
         @Nullable ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(program.classes());
         try {
-            ClusterRuntime client = workers.connect(program, listeners);
+            ClusterRuntime client = ScopedValue.where(OPENING, true).call(() -> workers.connect(program, listeners));
             clients.add(client.self().id());
             return client;
         } finally {
@@ -104,6 +116,61 @@ final class Run extends Launcher {
     public void countRemembered(Call<?> call) {
         summary.countRemembered();
         report.ifPresent(it -> it.remembered(call));
+        dryRun.ifPresent(it -> it.remembered(call));
+    }
+
+    @Override
+    public Optional<Image> image() {
+        Optional<Image> image = workers.image();
+        image.filter(it -> it.digests().isEmpty())
+                .ifPresent(it -> messages.sayOnce("no pod runs yet that could show whether the image " + it.name()
+                        + " has changed, so only its name counts for remembered results"));
+        return image;
+    }
+
+    @Override
+    public Set<Long> hashesOfProgram(String name) {
+        if (!programHashes.containsKey(name)) {
+            workers.clientWithWorkers()
+                    .flatMap(client -> askForHashes(client, name))
+                    .ifPresentOrElse(
+                            hashes -> programHashes.put(name, hashes),
+                            () -> messages.sayOnce("no worker runs that could show whether " + DisplayText.line(name)
+                                    + " has changed, so the results that it has made are used"));
+        }
+        return programHashes.getOrDefault(name, Set.of());
+    }
+
+    /// Empty if no worker answers.
+    private static Optional<Set<Long>> askForHashes(ClusterRuntime client, String program) {
+        try {
+            return Optional.of(
+                            client.operator().programHashes(program).answered().values())
+                    .filter(answers -> !answers.isEmpty())
+                    .map(answers -> answers.stream().flatMap(Optional::stream).collect(Collectors.toSet()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted while asking the workers for " + program);
+        }
+    }
+
+    @Override
+    public Optional<Limit> limitThatEnded(NodeId worker, long startedNanos) {
+        return workers.limitThatEnded(worker.name(), startedNanos);
+    }
+
+    @Override
+    public List<NodeId> workersSince(long nanos) {
+        return workers.startedSince(nanos).stream().map(NodeId::new).toList();
+    }
+
+    @Override
+    public void checkNewNode() {
+        if (dryRun.isPresent() && !OPENING.isBound()) {
+            throw new IllegalStateException(
+                    "HYP-LAUNCH-001 the program starts a runtime of its own, whose functions would"
+                            + " really run; --dry-run needs DistributedRuntime.open() without arguments");
+        }
     }
 
     @Override
@@ -151,7 +218,9 @@ final class Run extends Launcher {
         } else if (!isComplete) {
             workers.end(false);
         }
-        (isComplete ? summary.text() : beforeEnd).ifPresent(messages::say);
+        dryRun.map(DryRun::text)
+                .or(() -> isComplete ? summary.text() : beforeEnd)
+                .ifPresent(messages::say);
         if (hasReturned && !wasOpened) {
             messages.say(
                     "the workers got no calls, because the program did not call DistributedRuntime.open() without arguments");

@@ -162,7 +162,7 @@ final class RunCommand extends Subcommand {
         return JvmOptions.ofThisJvm(added);
     }
 
-    private Workers chooseWorkers(RunCache cache, Messages messages) {
+    private Workers chooseWorkers(RunCache cache, Messages messages) throws InterruptedException {
         List<HostOptions> elsewhere = Stream.of(
                         Optional.ofNullable(ssh), Optional.ofNullable(kubernetes), Optional.ofNullable(slurm))
                 .<HostOptions>flatMap(Optional::stream)

@@ -24,22 +24,27 @@ final class SlurmOptions implements HostOptions {
             description = "An option for srun, as in --slurm-option=--time=2:00:00; repeat for more.")
     private List<String> options = List.of();
 
+    @Option(names = "--own-jobs", description = "Ask for jobs although the program itself runs in one.")
+    private boolean ownJobs;
+
     @Override
     public String option() {
         return "--slurm";
     }
 
     @Override
-    public HostGroup hosts(HostSetup setup) {
-        List<String> names = scheduledWorkers(count, "--slurm-option needs");
-        Srun srun = new Srun(HostOptions.newJobName(), setup.size(), options, System.getenv());
-        SlurmQueue queue = new SlurmQueue(srun, names.size(), setup.messages());
+    public HostGroup hosts(HostSetup setup) throws InterruptedException {
+        List<String> names = scheduledWorkers(count, "--slurm-option and --own-jobs need");
+        Srun.Request request =
+                new Srun.Request(HostOptions.newJobName(), names.size(), setup.size(), options, System.getenv());
+        Srun srun = Srun.of(request, ownJobs, setup.messages()::say);
+        SlurmQueue queue = new SlurmQueue(srun, setup.messages());
         return new HostGroup(
                 HostGroup.Kind.SLURM,
                 setup.on(names.stream()
                         .map(name -> new SlurmMachine(name, srun, queue))
                         .toList()),
                 srun.exportsAll(),
-                queue::close);
+                queue);
     }
 }

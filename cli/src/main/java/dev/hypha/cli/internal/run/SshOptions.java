@@ -32,6 +32,6 @@ final class SshOptions implements HostOptions {
             throw new IllegalArgumentException("--ssh-config needs --ssh with the hosts");
         }
         List<SshTarget> targets = SshTarget.parse(String.join(",", hosts), Optional.ofNullable(config));
-        return new HostGroup(HostGroup.Kind.SSH, setup.on(SshMachine.of(targets, setup.size())));
+        return new HostGroup(HostGroup.Kind.SSH, setup.on(SshMachine.of(targets, setup.size(), setup.messages())));
     }
 }

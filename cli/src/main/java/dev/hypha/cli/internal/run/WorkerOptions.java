@@ -5,10 +5,12 @@ import dev.hypha.cli.internal.run.hosts.HostSetup;
 import dev.hypha.cli.internal.run.hosts.Shipment;
 import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.workers.DryWorkers;
 import dev.hypha.cli.internal.run.workers.Host;
 import dev.hypha.cli.internal.run.workers.HostGroup;
 import dev.hypha.cli.internal.run.workers.LocalHost;
 import dev.hypha.cli.internal.run.workers.StartedWorkers;
+import dev.hypha.cli.internal.run.workers.WorkerPlan;
 import dev.hypha.cli.internal.run.workers.WorkerSize;
 import dev.hypha.cli.internal.run.workers.WorkerTraits;
 import dev.hypha.cli.internal.run.workers.Workers;
@@ -94,6 +96,24 @@ final class WorkerOptions {
     @Option(names = "--host-defaults", description = "Let hosts keep their own time zone and locale.")
     private boolean hostDefaults;
 
+    @Option(
+            names = "--prepare",
+            paramLabel = "COMMAND",
+            description = "A command of the shell that sets variables on each host, as in 'module load ffmpeg'.")
+    private @Nullable String preparation;
+
+    @Option(
+            names = "--idle-timeout",
+            paramLabel = "TIME",
+            description =
+                    "Give a scheduler's workers back after so long without a call, as in 5m; they return when calls wait.")
+    private @Nullable String idleTimeout;
+
+    @Option(
+            names = "--dry-run",
+            description = "Start none; list what is remembered, would run, and would be asked for.")
+    private boolean isDryRun;
+
     /// @throws IllegalArgumentException if a variable has no value
     RunDescription.ForWorkers describe(Map<String, String> environment) {
         Map<String, String> values = new LinkedHashMap<>();
@@ -108,12 +128,14 @@ final class WorkerOptions {
         }
         Map<String, String> ofSetups = new LinkedHashMap<>(settings);
         ofSetups.remove(Workers.GRACE_KEY);
-        return new RunDescription.ForWorkers(javaOptions, values, ofSetups, hostDefaults);
+        return new RunDescription.ForWorkers(
+                javaOptions, values, ofSetups, hostDefaults, Optional.ofNullable(preparation));
     }
 
     /// @param elsewhere the kinds of other machines that the user has given options for
     /// @throws IllegalArgumentException if the options do not fit together
-    Workers workers(List<HostOptions> elsewhere, Map<String, String> environment, RunCache cache, Messages messages) {
+    Workers workers(List<HostOptions> elsewhere, Map<String, String> environment, RunCache cache, Messages messages)
+            throws InterruptedException {
         Optional<Duration> grace = Optional.ofNullable(settings.get(Workers.GRACE_KEY))
                 .or(() -> Optional.ofNullable(environment.get("HYPHA_RECONNECT_GRACE"))
                         .filter(text -> !text.isBlank()))
@@ -127,7 +149,21 @@ final class WorkerOptions {
                 messages);
         HostGroup group = elsewhere.isEmpty() ? localHosts() : otherHosts(elsewhere, setup);
         List<String> names = group.hosts().stream().map(Host::name).toList();
-        return new StartedWorkers(group, WorkerTraits.of(labels, resources, names), grace, messages);
+        require(idleTimeout == null || group.kind().isScheduled(), "--idle-timeout needs --kubernetes or --slurm");
+        WorkerPlan plan = new WorkerPlan(
+                group,
+                WorkerTraits.of(labels, resources, names),
+                grace,
+                Optional.ofNullable(idleTimeout).map(WorkerOptions::idleTimeout));
+        return isDryRun ? new DryWorkers(plan, messages) : new StartedWorkers(plan, messages);
+    }
+
+    private static Duration idleTimeout(String text) {
+        try {
+            return Durations.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("--idle-timeout: " + e.getMessage() + "; write 30s or 5m", e);
+        }
     }
 
     private static Duration grace(String text) {
@@ -162,6 +198,9 @@ final class WorkerOptions {
                 port == 0 && workdir == null && !hostDefaults,
                 "--port, --workdir and --host-defaults need --ssh with the hosts, --kubernetes or --slurm");
         require(
+                preparation == null,
+                "--prepare is for other machines; here, run its command before hypha run, and workers get its variables");
+        require(
                 workers >= 1 && workers <= LOCAL_WORKERS_MAX,
                 "--workers must be 1 to " + LOCAL_WORKERS_MAX + ", was " + workers);
         return new HostGroup(
@@ -171,7 +210,7 @@ final class WorkerOptions {
                         .toList());
     }
 
-    private HostGroup otherHosts(List<HostOptions> elsewhere, HostSetup setup) {
+    private HostGroup otherHosts(List<HostOptions> elsewhere, HostSetup setup) throws InterruptedException {
         HostOptions chosen = elsewhere.getFirst();
         require(
                 elsewhere.size() == 1,

@@ -41,7 +41,7 @@ class RunCommandTest {
             --kubernetes 2 --workers 2 A.java    | its own number counts
             --image i A.java                     | need --kubernetes with the number
             --kubernetes 1 --pod-template p A.java | --pod-template p cannot be read
-            --slurm-option=--time=5 A.java       | needs --slurm with the number
+            --slurm-option=--time=5 A.java       | need --slurm with the number
             --slurm 1 --slurm-option gpu A.java  | was 'gpu'
             --slurm 1 --slurm-option=--output=w A.java | would take away the streams
             --slurm 1 --deploy-key k A.java      | has its own workers

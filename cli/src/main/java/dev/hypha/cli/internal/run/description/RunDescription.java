@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -26,12 +27,14 @@ public record RunDescription(Program program, JvmOptions options, List<String> d
     /// @param variables those of `--env`
     /// @param settings for the program's setups
     /// @param keepDefaults whether hosts keep their own zone, locale and charset
+    /// @param preparation the command of `--prepare`
     public record ForWorkers(
             List<String> javaOptions,
             Map<String, String> variables,
             Map<String, String> settings,
-            boolean keepDefaults) {
-        public static final ForWorkers NOTHING = new ForWorkers(List.of(), Map.of(), Map.of(), false);
+            boolean keepDefaults,
+            Optional<String> preparation) {
+        public static final ForWorkers NOTHING = new ForWorkers(List.of(), Map.of(), Map.of(), false, Optional.empty());
     }
 
     /// Describes a program that runs in this JVM.
@@ -89,6 +92,7 @@ public record RunDescription(Program program, JvmOptions options, List<String> d
         if (workers.keepDefaults()) {
             conditions.put("option --host-defaults", "true");
         }
+        workers.preparation().ifPresent(command -> conditions.put("option --prepare", command));
         return conditions;
     }
 }

@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.run.hosts;
 
 import dev.hypha.cli.internal.run.worker.WorkerMain;
+import dev.hypha.spi.internal.Launcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,12 +13,14 @@ import java.util.Optional;
 /// @param processors those of the host, if it can tell
 /// @param memory that of the host in bytes, if it can tell
 /// @param hostChoosesHeap whether the host's variables have an option for that
+/// @param temporaryFolder that of the host's `TMPDIR`, which Java itself ignores
 record HostJvm(
         Machine.Site site,
         List<String> ofRun,
         Optional<Integer> processors,
         Optional<Long> memory,
-        boolean hostChoosesHeap) {
+        boolean hostChoosesHeap,
+        Optional<String> temporaryFolder) {
 
     static HostJvm of(RemoteShell shell, Machine.Site site, List<String> ofRun) throws InterruptedException {
         String[] facts = shell.call("size").split(",", -1);
@@ -26,7 +29,8 @@ record HostJvm(
                 ofRun,
                 number(facts[0]).map(Math::toIntExact),
                 number(facts[1]).map(kibibytes -> kibibytes << 10),
-                !facts[2].isEmpty());
+                !facts[2].isEmpty(),
+                Optional.of(shell.call("temporary_folder")).filter(folder -> !folder.isEmpty()));
     }
 
     private static Optional<Long> number(String text) {
@@ -36,7 +40,9 @@ record HostJvm(
     List<String> options() {
         List<String> options = new ArrayList<>(List.of(
                 "-D" + WorkerMain.ON_HOST + "=true", "-D" + WorkerMain.OWN_FOLDER + "=" + !site.sharesFolder()));
-        site.drain().ifPresent(time -> options.add("-D" + WorkerMain.DRAIN_SECONDS + "=" + time.toSeconds()));
+        site.drain().ifPresent(time -> options.add("-D" + Launcher.DRAIN_SECONDS + "=" + time.toSeconds()));
+        site.properties().forEach((name, value) -> options.add("-D" + name + "=" + value));
+        temporaryFolder.ifPresent(folder -> options.add("-Djava.io.tmpdir=" + folder));
         site.size().cpus().ifPresent(cpus -> options.add("-XX:ActiveProcessorCount=" + cpus));
         options.addAll(site.size().memoryOptions(ofRun, hostChoosesHeap));
         options.addAll(ofRun);

@@ -1,8 +1,11 @@
 package dev.hypha.cli.internal.run.hosts;
 
+import dev.hypha.cli.internal.run.workers.MachineEnd;
 import dev.hypha.cli.internal.run.workers.WorkerSize;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Where one worker runs: a command that gives a shell, such as `ssh`. A scheduler may choose another machine for each
@@ -27,6 +30,19 @@ public interface Machine {
     /// @return empty if that machine is known to be gone
     Optional<RemoteShell> logInAgain() throws IOException, InterruptedException;
 
+    /// As [Host#whyEnded].
+    default Optional<MachineEnd> whyEnded(List<String> carrierErrors) throws InterruptedException {
+        return Optional.empty();
+    }
+
+    /// As [Host#release].
+    default void release() throws InterruptedException {}
+
+    /// How the user gives it a Java.
+    default String remedyForJava() {
+        return "install one there";
+    }
+
     /// What a worker has to know of its machine.
     ///
     /// @param listen the address at which it listens
@@ -34,13 +50,15 @@ public interface Machine {
     /// @param outer the one at which the user's machine would
     /// @param drain how long calls may go on after SIGTERM; empty if that ends the worker at once
     /// @param sharesFolder whether the shell is in the program's own working folder
+    /// @param properties further ones for the worker's JVM
     record Site(
             String listen,
             String inner,
             String outer,
             WorkerSize size,
             Optional<Duration> drain,
-            boolean sharesFolder) {
+            boolean sharesFolder,
+            Map<String, String> properties) {
         /// What a drain needs after its calls: to cancel the rest, hand over shared values, and say goodbye.
         private static final Duration AFTER_DRAIN = Duration.ofSeconds(10);
 

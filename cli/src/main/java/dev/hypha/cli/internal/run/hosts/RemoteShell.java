@@ -35,7 +35,6 @@ public final class RemoteShell {
     private static final int CANNOT_PREPARE = 73;
 
     private static final int LINES_QUOTED = 3;
-    private static final int PIECE_BYTES = 1 << 16;
 
     /// `host.sh` gives up after the same time.
     private static final Duration ANSWER_MAX = Duration.ofMinutes(2);
@@ -67,7 +66,7 @@ public final class RemoteShell {
             throws IOException, InterruptedException {
         RemoteShell shell = new RemoteShell(carrier, failures);
         try (InputStream script = Objects.requireNonNull(RemoteShell.class.getResourceAsStream("host.sh"))) {
-            var _ = shell.exchange(script.readAllBytes(), limit, _ -> {});
+            var _ = shell.exchange(whole(script.readAllBytes()), limit, _ -> {});
             return shell;
         } catch (IOException | InterruptedException | RuntimeException e) {
             carrier.kill();
@@ -89,7 +88,7 @@ public final class RemoteShell {
         String quoted = arguments.stream()
                 .map(each -> " '" + each.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining());
-        return exchange((function + quoted + "\n").getBytes(UTF_8), ANSWER_MAX, _ -> {});
+        return exchange(whole((function + quoted + "\n").getBytes(UTF_8)), ANSWER_MAX, _ -> {});
     }
 
     /// Calls a function of `host.sh`, and returns its answer.
@@ -105,14 +104,21 @@ public final class RemoteShell {
     }
 
     /// @param progress gets the length of each piece that has left
-    void upload(ShippedFile file, IntConsumer progress) throws IOException, InterruptedException {
-        byte[] content = file.read();
-        var _ = call("receive", file.name(), Integer.toString(content.length));
-        var _ = exchange(content, ANSWER_MAX, progress);
+    void upload(ShippedFile file, IntConsumer progress) throws InterruptedException {
+        var _ = call("receive", file.name(), Long.toString(file.bytes()));
+        var _ = exchange(file::copyTo, ANSWER_MAX, progress);
+    }
+
+    private interface Request {
+        void copyTo(ShippedFile.Pieces receiver) throws IOException;
+    }
+
+    private static Request whole(byte[] request) {
+        return receiver -> receiver.take(request, request.length);
     }
 
     /// @param limit counted from the last piece that has left. A link that hangs blocks writing too
-    private String exchange(byte[] request, Duration limit, IntConsumer progress) throws InterruptedException {
+    private String exchange(Request request, Duration limit, IntConsumer progress) throws InterruptedException {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         long begun = System.nanoTime();
         AtomicLong writtenAt = new AtomicLong(begun);
@@ -129,7 +135,7 @@ public final class RemoteShell {
                         .orElseThrow();
                 return text;
             } catch (ExecutionException e) {
-                throw failure(said);
+                throw e.getCause() instanceof LaunchException ofFile ? ofFile : failure(said);
             } catch (TimeoutException e) {
                 // More may have left meanwhile.
             }
@@ -138,14 +144,13 @@ public final class RemoteShell {
                 + last(all(said)) + "); look for a login script that waits, or a link that hangs");
     }
 
-    private void write(byte[] request, IntConsumer progress) {
+    private void write(Request request, IntConsumer progress) {
         try {
-            for (int at = 0; at < request.length; at += PIECE_BYTES) {
-                int length = Math.min(PIECE_BYTES, request.length - at);
-                carrier.input().write(request, at, length);
+            request.copyTo((piece, length) -> {
+                carrier.input().write(piece, 0, length);
                 carrier.input().flush();
                 progress.accept(length);
-            }
+            });
         } catch (IOException e) {
             // The shell has ended, and its output says why.
         }

@@ -7,6 +7,7 @@ import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.cli.internal.run.workers.Carrier;
 import dev.hypha.cli.internal.run.workers.Host;
+import dev.hypha.cli.internal.run.workers.MachineEnd;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,8 +50,15 @@ final class ShellHost implements Host {
         Shipment.Jars jars = setup.shipment().jarsOf(run.program()); // while the first login is under way
         RemoteShell shell = logIn();
         try {
+            if (run.workers().preparation().isPresent()) {
+                var _ = shell.call("prepare", run.workers().preparation().get());
+            }
             String folder = shell.call("open_cache");
             Machine.Site site = machine.describe(shell);
+            site.size()
+                    .text()
+                    .filter(_ -> site.drain().isPresent())
+                    .ifPresent(size -> setup.messages().sayOnce("workers get " + size + " each"));
             boolean isFirstUse = !Collections.disjoint(sendMissing(shell, jars.all()), jars.ofHypha());
             String java = findOrSendJava(shell);
             HostJvm jvm = HostJvm.of(shell, site, run.workerArguments());
@@ -83,6 +91,16 @@ final class ShellHost implements Host {
             shell.carrier().kill();
             throw e;
         }
+    }
+
+    @Override
+    public Optional<MachineEnd> whyEnded(List<String> carrierErrors) throws InterruptedException {
+        return machine.whyEnded(carrierErrors);
+    }
+
+    @Override
+    public void release() throws InterruptedException {
+        machine.release();
     }
 
     private RemoteShell logIn() throws IOException, InterruptedException {
@@ -145,8 +163,7 @@ final class ShellHost implements Host {
         return jars.stream().map(jar -> folder + "/" + jar.name()).collect(Collectors.joining(":"));
     }
 
-    private List<ShippedFile> sendMissing(RemoteShell shell, List<ShippedFile> files)
-            throws IOException, InterruptedException {
+    private List<ShippedFile> sendMissing(RemoteShell shell, List<ShippedFile> files) throws InterruptedException {
         return setup.shipment().sendMissing(name(), shell, files);
     }
 
@@ -160,7 +177,7 @@ final class ShellHost implements Host {
         String system = shell.call("system");
         if (!LinkedJava.runsOn(system)) {
             throw LaunchException.ofWorker("it has no Java " + version + ", and this machine's does not run on "
-                    + system + "; install one there");
+                    + system + "; " + machine.remedyForJava());
         }
         setup.messages().say(name(), "has no Java " + version + ", and gets a copy of this machine's");
         ShippedFile java = setup.shipment().java();

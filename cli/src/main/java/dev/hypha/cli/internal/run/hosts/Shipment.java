@@ -6,13 +6,23 @@ import dev.hypha.cli.internal.run.program.WorkerJars;
 import dev.hypha.cli.internal.run.report.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The files for the hosts of one run. The first host that needs some prepares them for all. Thread safe.
 public final class Shipment {
+    /// They share one uplink, so the first hosts can work while the others wait.
+    private static final int UPLOADS_AT_ONCE = 8;
+
+    /// `host.sh` ends after two minutes of silence.
+    private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(30);
+
+    private final Semaphore uploads = new Semaphore(UPLOADS_AT_ONCE, true);
     private final RunCache cache;
     private final Messages messages;
     private final UploadProgress progress;
@@ -33,27 +43,45 @@ public final class Shipment {
         progress = new UploadProgress(messages, System::nanoTime);
     }
 
-    /// Sends the files that a host lacks, and returns those. One with the wrong size was cut off by a crash of the
-    /// host.
-    List<ShippedFile> sendMissing(String host, RemoteShell shell, List<ShippedFile> files)
-            throws IOException, InterruptedException {
-        String present =
-                " " + shell.call("sizes", files.stream().map(ShippedFile::name).toList()) + " ";
-        List<ShippedFile> missing = files.stream()
-                .filter(file -> !present.contains(" " + file.bytes() + " " + file.name() + " "))
-                .toList();
+    /// Sends the files that a host lacks, and returns those.
+    List<ShippedFile> sendMissing(String host, RemoteShell shell, List<ShippedFile> files) throws InterruptedException {
+        List<ShippedFile> missing = missing(shell, files);
         if (missing.isEmpty()) {
             return missing;
         }
-        messages.say(host, "sending " + ShippedFile.describe(missing));
+        boolean hasWaited = !uploads.tryAcquire(0, TimeUnit.SECONDS);
+        while (hasWaited && !uploads.tryAcquire(SIGN_OF_LIFE.toSeconds(), TimeUnit.SECONDS)) {
+            var _ = shell.call("stay");
+        }
+        try {
+            send(host, shell, hasWaited ? missing(shell, missing) : missing); // hosts may share their cache
+        } finally {
+            uploads.release();
+        }
+        return missing;
+    }
+
+    /// One with the wrong size was cut off by a crash of the host.
+    private static List<ShippedFile> missing(RemoteShell shell, List<ShippedFile> files) throws InterruptedException {
+        String present =
+                " " + shell.call("sizes", files.stream().map(ShippedFile::name).toList()) + " ";
+        return files.stream()
+                .filter(file -> !present.contains(" " + file.bytes() + " " + file.name() + " "))
+                .toList();
+    }
+
+    private void send(String host, RemoteShell shell, List<ShippedFile> files) throws InterruptedException {
+        if (files.isEmpty()) {
+            return;
+        }
+        messages.say(host, "sending " + ShippedFile.describe(files));
         try (UploadProgress.Upload upload =
-                progress.begin(missing.stream().mapToLong(ShippedFile::bytes).sum())) {
-            for (ShippedFile each : missing) {
+                progress.begin(files.stream().mapToLong(ShippedFile::bytes).sum())) {
+            for (ShippedFile each : files) {
                 shell.upload(each, upload);
             }
         }
         var _ = shell.call("end_receiving");
-        return missing;
     }
 
     synchronized Jars jarsOf(Program program) throws IOException {

@@ -85,7 +85,7 @@ public record Kubectl(Optional<String> context, Optional<String> namespace) {
             return Optional.of("name one that exists with --namespace and --context");
         } else if (said.matches(".* cannot \\w+ resource .*")) {
             return Optional.of(RIGHTS);
-        } else if (said.matches(".*(Unauthorized|must be logged in|provide credentials).*")) {
+        } else if (said.matches(".*(Unauthorized|must be logged in|provide credentials|getting credentials).*")) {
             return Optional.of("log in, so that 'kubectl get pods' works");
         } else if (said.matches("(?i).*(forbidden|invalid|BadRequest|denied|error validating).*")
                 && !said.contains("failed to download openapi")) {

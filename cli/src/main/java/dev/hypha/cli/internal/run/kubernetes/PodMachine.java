@@ -3,17 +3,23 @@ package dev.hypha.cli.internal.run.kubernetes;
 import dev.hypha.cli.internal.run.hosts.Machine;
 import dev.hypha.cli.internal.run.hosts.RemoteShell;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.run.worker.PodExit;
 import dev.hypha.cli.internal.run.workers.Carrier;
+import dev.hypha.cli.internal.run.workers.MachineEnd;
 import dev.hypha.cli.internal.run.workers.OwnSession;
 import dev.hypha.cli.internal.run.workers.WorkerSize;
+import dev.hypha.spi.internal.Launcher;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// One pod of the run's Job after the other. A pod outlasts a worker that crashes, and then gets its successor.
 public final class PodMachine implements Machine {
     /// The shell becomes the keeper, to which the pod's first process passes SIGTERM on.
-    private static final String FIRST_SHELL = "echo $$ >" + PodTemplate.KEEPER + "; exec sh";
+    private static final String FIRST_SHELL =
+            "rm -f \"" + PodTemplate.EXIT + "$RUN_POD\"; echo $$ >" + PodTemplate.KEEPER + "; exec sh";
 
     private final String name;
     private final PodPool pool;
@@ -66,7 +72,25 @@ public final class PodMachine implements Machine {
         WorkerSize size =
                 new WorkerSize(shell.number(PodTemplate.CPUS).map(Math::toIntExact), shell.number(PodTemplate.MEMORY));
         String address = current.address();
-        return new Site(address, address, address, size, Site.drainWithin(current.terminationGrace()), false);
+        Map<String, String> properties = new TreeMap<>(Map.of(PodExit.FILE, current.exitFile()));
+        shell.number(PodTemplate.DISK).ifPresent(bytes -> properties.put(Launcher.GRANTED_DISK, bytes.toString()));
+        return new Site(
+                address, address, address, size, Site.drainWithin(current.terminationGrace()), false, properties);
+    }
+
+    @Override
+    public Optional<MachineEnd> whyEnded(List<String> carrierErrors) throws InterruptedException {
+        return pool.whyEnded(pod.orElseThrow());
+    }
+
+    @Override
+    public void release() throws InterruptedException {
+        pool.release(name);
+    }
+
+    @Override
+    public String remedyForJava() {
+        return "add --java-image " + PodTemplate.defaultImage();
     }
 
     @Override

@@ -10,25 +10,45 @@ import java.util.Optional;
 ///
 /// @param yaml the text of `--pod-template`
 /// @param image that of `--image`
+/// @param javaImage that of `--java-image`
 /// @param size that of `--cpus` and `--memory`
-public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerSize size) {
+public record PodTemplate(Optional<String> yaml, Optional<String> image, Optional<String> javaImage, WorkerSize size) {
     static final String CPUS = "GRANTED_CPUS";
     static final String MEMORY = "GRANTED_MEMORY";
+    static final String DISK = "GRANTED_DISK";
+    static final String DISK_RESOURCE = "ephemeral-storage";
     static final String PRIVATE_FOLDER = "/hypha-run";
 
     /// The file with the id of the worker's keeper.
     static final String KEEPER = PRIVATE_FOLDER + "/.keeper";
 
+    /// With the pod's uid, the file of a [PodExit].
+    static final String EXIT = PRIVATE_FOLDER + "/.exit-";
+
+    private static final String JAVA_FOLDER = "/hypha-java";
+
+    private static final String COPY_JAVA = """
+            home=${JAVA_HOME:-$(java -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.home = //p')}
+            [ -x "$home/bin/java" ] || { echo 'The image of --java-image has no Java.' >/dev/termination-log; exit 1; }
+            cp -RL "$home"/* %s
+            """.formatted(JAVA_FOLDER);
+
     /// Kubernetes sends SIGTERM only to this shell. It then ends with success, because a Job replaces failed pods only
-    /// after growing pauses.
+    /// after growing pauses. Before it ends the Job, the other workers get time to finish, and the run to come
+    /// back.
     private static final String WAIT = """
             stop() {
-                read -r keeper <%s && kill "$keeper" && while kill -0 "$keeper"; do sleep 0.2 || sleep 1; done
+                read -r keeper <%1$s && kill "$keeper" && while kill -0 "$keeper"; do sleep 0.2 || sleep 1; done
                 exit 0
             } 2>/dev/null
             trap stop TERM
-            while :; do sleep 3600 & wait; done
-            """.formatted(KEEPER);
+            while :; do
+                sleep 2 & wait
+                read -r code 2>/dev/null <"%2$s$RUN_POD" || continue
+                [ "$code" = 0 ] || { sleep 20 & wait; }
+                [ ! -e "%2$s$RUN_POD" ] || exit "$code"
+            done
+            """.formatted(KEEPER, EXIT);
 
     private static final int USER = 10_001;
 
@@ -50,10 +70,40 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
         mountEmptyFolder(spec, worker, "hypha-run", PRIVATE_FOLDER);
         mountEmptyFolder(spec, worker, "hypha-tmp", "/tmp"); // a policy may make the root read-only
         restrict(worker.object("securityContext"), spec.object("securityContext"));
+        javaImage.ifPresent(it -> bringJava(it, spec, worker));
         spec.set("restartPolicy", "Never")
                 .setIfMissing("automountServiceAccountToken", spec.has("serviceAccountName"))
                 .setIfMissing("enableServiceLinks", false);
         return Json.empty().set("metadata", metadata.fields()).set("spec", spec.fields());
+    }
+
+    /// The name of the worker's container in a pod of [#build].
+    static String containerOf(Json pod) {
+        return pod.object("spec").objects("containers").getFirst().text("name");
+    }
+
+    /// The image of that container, unless it is Hypha's choice.
+    static Optional<String> imageOf(Json pod) {
+        return Optional.of(pod.object("spec").objects("containers").getFirst().text("image"))
+                .filter(image -> !image.equals(defaultImage()));
+    }
+
+    static String defaultImage() {
+        return "eclipse-temurin:" + Runtime.version().feature() + "-jre";
+    }
+
+    /// The init container has the worker's user and size, which a policy or a quota may demand.
+    private static void bringJava(String image, Json spec, Json worker) {
+        mountEmptyFolder(spec, worker, "hypha-java", JAVA_FOLDER);
+        worker.append("env", Map.of("name", "GRANTED_JAVA", "value", JAVA_FOLDER));
+        Json copier = Json.empty()
+                .set("name", "hypha-java")
+                .set("image", image)
+                .set("command", List.of("sh", "-c", COPY_JAVA))
+                .set("resources", worker.object("resources").fields())
+                .set("securityContext", worker.object("securityContext").fields())
+                .append("volumeMounts", Map.of("name", "hypha-java", "mountPath", JAVA_FOLDER));
+        spec.append("initContainers", copier.fields());
     }
 
     private void fill(Json container) {
@@ -61,7 +111,7 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
         container.fields().remove("args");
         container
                 .setIfMissing("name", "worker")
-                .setIfMissing("image", "eclipse-temurin:" + Runtime.version().feature() + "-jre")
+                .setIfMissing("image", defaultImage())
                 .set("command", List.of("sh", "-c", WAIT))
                 .setIfMissing("workingDir", PRIVATE_FOLDER);
         if (container.objects("env").stream()
@@ -72,6 +122,11 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, WorkerS
         request(resources, "cpu", size.cpus().map(String::valueOf), "1");
         request(resources, "memory", size.memory().map(bytes -> Math.ceilDiv(bytes, 1 << 20) + "Mi"), "2Gi");
         container.append("env", granted(CPUS, resources, "cpu")).append("env", granted(MEMORY, resources, "memory"));
+        if (resources.object("limits").has(DISK_RESOURCE)) {
+            container.append("env", granted(DISK, resources, DISK_RESOURCE));
+        }
+        container.append(
+                "env", Map.of("name", "RUN_POD", "valueFrom", Map.of("fieldRef", Map.of("fieldPath", "metadata.uid"))));
     }
 
     private static void mountEmptyFolder(Json spec, Json container, String volume, String path) {

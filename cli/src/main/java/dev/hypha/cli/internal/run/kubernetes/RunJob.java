@@ -3,9 +3,10 @@ package dev.hypha.cli.internal.run.kubernetes;
 import dev.hypha.cli.internal.run.hosts.Tool;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.worker.PodExit;
+import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cli.internal.support.JsonOutput;
 import dev.hypha.spi.internal.BackgroundLoop;
-import dev.hypha.spi.internal.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,11 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The Job that keeps a run's pods. It ends in one of two ways:
+/// The Job that keeps a run's pods. It ends in one of three ways:
 ///
 /// - A [JobDeleter] deletes it when the program has ended.
-/// - Its deadline is a lease, which this class renews. Without that, Kubernetes ends all pods, also pending ones, and
-///   deletes it.
+/// - A worker that the run has deserted ends it by the exit code of its pod: see [PodExit].
+/// - Its deadline is a lease, which this class renews. That is short until a worker runs, and then long enough for
+///   the workers to outlast a sign-in of kubectl that expires in the night.
+///
+/// In each, Kubernetes ends all pods, also pending ones, and deletes the Job.
 ///
 /// Thread safe.
 public final class RunJob implements AutoCloseable {
@@ -26,16 +30,21 @@ public final class RunJob implements AutoCloseable {
     /// What the lease has beyond the grace: a renewal, the silence after which workers end, and time to come back.
     private static final Duration BEYOND_GRACE = Duration.ofSeconds(60);
 
+    private static final Duration LONG_LEASE = Duration.ofHours(24);
+
     /// A Job replaces each pod that ends until so many have.
     private static final int ENDLESS = 1_000_000;
 
     private final String name;
-    private final int pods;
     private final PodTemplate template;
-    private final Duration lease;
+    private final Duration grace;
     private final Messages messages;
     private final BackgroundLoop renewals =
             new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-run-lease"), this::keep);
+    private volatile int parallelism;
+    private volatile Duration lease;
+    private volatile String container = "";
+    private volatile Optional<String> image = Optional.empty();
     private volatile Kubectl kubectl;
     private volatile Optional<JobDeleter> deleter = Optional.empty();
     private volatile Optional<LaunchException> refusal = Optional.empty();
@@ -49,7 +58,8 @@ public final class RunJob implements AutoCloseable {
     /// Describes the Job, and does not create it yet.
     public RunJob(String name, int pods, PodTemplate template, Kubectl kubectl, Duration grace, Messages messages) {
         this.name = name;
-        this.pods = pods;
+        this.parallelism = pods;
+        this.grace = grace;
         this.template = template;
         this.kubectl = kubectl;
         this.lease = grace.plus(BEYOND_GRACE);
@@ -60,8 +70,41 @@ public final class RunJob implements AutoCloseable {
         return name;
     }
 
-    int pods() {
-        return pods;
+    /// The name of the worker's container, once the Job exists.
+    String container() {
+        return container;
+    }
+
+    /// The image that the user has chosen, once the Job exists or is described.
+    Optional<String> image() {
+        return image;
+    }
+
+    int parallelism() {
+        return parallelism;
+    }
+
+    /// Changes the number of its pods. It then deletes those first that have not started.
+    void setParallelism(int pods) throws InterruptedException {
+        if (patch("parallelism", pods).isSuccess()) {
+            parallelism = pods;
+        }
+    }
+
+    /// Records that a worker runs. Without a grace, it would end at a break and could not tell that from the end.
+    void hasWorker() {
+        if (grace.isPositive() && lease.compareTo(LONG_LEASE) < 0) {
+            lease = LONG_LEASE;
+            renewals.wake();
+        }
+    }
+
+    /// The manifest with which it would be created.
+    String describe() throws InterruptedException {
+        Json pod = template.build();
+        container = PodTemplate.containerOf(pod);
+        image = PodTemplate.imageOf(pod);
+        return JsonOutput.of(manifest(pod).fields());
     }
 
     /// Creates the Job at the first call.
@@ -97,7 +140,7 @@ public final class RunJob implements AutoCloseable {
     }
 
     private void create() throws InterruptedException {
-        String manifest = JsonOutput.of(manifest(template.build()).fields());
+        String manifest = describe();
         createdNanos = System.nanoTime();
         createdAt = Instant.now();
         // Validating takes a large download, and only a template can have a wrong field.
@@ -110,15 +153,23 @@ public final class RunJob implements AutoCloseable {
     private Json manifest(Json pod) {
         Map<String, Object> disruptions =
                 Map.of("action", "Ignore", "onPodConditions", List.of(Map.of("type", "DisruptionTarget")));
+        Map<String, Object> desertion = Map.of(
+                "action",
+                "FailJob",
+                "onExitCodes",
+                Map.of(
+                        "containerName", PodTemplate.containerOf(pod),
+                        "operator", "In",
+                        "values", List.of(PodExit.RUN_IS_OVER)));
         Json job = Json.empty().set("apiVersion", "batch/v1").set("kind", "Job");
         job.object("metadata")
                 .set("name", name)
                 .set("labels", pod.object("metadata").object("labels").fields());
         job.object("spec")
-                .set("parallelism", pods)
+                .set("parallelism", parallelism)
                 .set("completions", ENDLESS)
                 .set("backoffLimit", ENDLESS)
-                .set("podFailurePolicy", Map.of("rules", List.of(disruptions)))
+                .set("podFailurePolicy", Map.of("rules", List.of(disruptions, desertion)))
                 .set("activeDeadlineSeconds", lease.toSeconds())
                 .set("ttlSecondsAfterFinished", 0)
                 .set("template", pod.fields());
@@ -133,7 +184,8 @@ public final class RunJob implements AutoCloseable {
         } catch (LaunchException e) {
             if (!e.mayPass() && refusal.isEmpty()) {
                 refusal = Optional.of(e);
-                messages.sayOnce(String.valueOf(e.getMessage()));
+                messages.say(e.getMessage() + ". Until then no worker can be replaced, and the pods end in "
+                        + DisplayText.duration(lease));
             }
             return RENEWAL.dividedBy(3);
         }
@@ -143,14 +195,18 @@ public final class RunJob implements AutoCloseable {
         long age = Math.max(
                 Duration.ofNanos(System.nanoTime() - createdNanos).toSeconds(),
                 Duration.between(createdAt, Instant.now()).toSeconds());
-        String patch = "{\"spec\":{\"activeDeadlineSeconds\":" + (age + 1 + lease.toSeconds()) + "}}";
-        Tool.Result result = kubectl.run("", "patch", "job", name, "--type=merge", "--patch=" + patch);
+        Tool.Result result = patch("activeDeadlineSeconds", age + 1 + lease.toSeconds());
         if (Kubectl.isNotFound(result) && !isClosed) {
             create();
             messages.say("the Job " + name + " was deleted, or this machine was away for too long; it starts again");
         } else if (!result.isSuccess()) {
             throw Kubectl.explain(result.exitCode(), result.errors());
         }
+    }
+
+    private Tool.Result patch(String field, long value) throws InterruptedException {
+        return kubectl.run(
+                "", "patch", "job", name, "--type=merge", "--patch={\"spec\":{\"" + field + "\":" + value + "}}");
     }
 
     /// Deletes the Job, and does not wait for its pods.
@@ -163,7 +219,7 @@ public final class RunJob implements AutoCloseable {
                 deleter.orElseThrow()
                         .delete()
                         .ifPresent(problem -> messages.say("the Job " + name + " is not deleted yet (" + problem
-                                + "); Kubernetes does that within " + Durations.text(lease)));
+                                + "); it ends with its workers, or else within " + DisplayText.duration(lease)));
             }
         } catch (IOException e) {
             // The lease ends it.

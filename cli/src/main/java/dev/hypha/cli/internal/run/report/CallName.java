@@ -1,32 +1,19 @@
 package dev.hypha.cli.internal.run.report;
 
 import dev.hypha.Call;
+import dev.hypha.DataFile;
+import dev.hypha.spi.internal.CallArguments;
 import java.io.File;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.time.temporal.Temporal;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// What tells the user which input a call had: its name, or else those of its arguments that are numbers, dates,
 /// constants of enums, or names of files. Other texts may be passwords.
 final class CallName {
     private static final int PATH_CHARS_MAX = 500;
-
-    private static final ClassValue<List<Field>> PARAMETERS = new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> arguments) {
-            return Stream.of(arguments.getDeclaredFields())
-                    .filter(each ->
-                            arguments.isRecord() && !Modifier.isStatic(each.getModifiers()) && each.trySetAccessible())
-                    .toList();
-        }
-    };
 
     private final Optional<String> given;
     private final Map<String, Object> arguments = new LinkedHashMap<>();
@@ -35,16 +22,13 @@ final class CallName {
     CallName(Call<?> call) {
         given = call.name();
         if (given.isEmpty()) {
-            for (Field each : PARAMETERS.get(call.arguments().getClass())) {
-                try {
-                    @Nullable Object value = each.get(call.arguments());
-                    if (value != null && mayName(value)) {
-                        arguments.put(each.getName(), value);
-                    }
-                } catch (IllegalAccessException e) {
-                    throw new IllegalStateException("it was made accessible", e);
+            CallArguments.of(call).forEach((name, value) -> {
+                if (value instanceof DataFile file) {
+                    arguments.put(name, new File(CallArguments.pathOf(file)));
+                } else if (mayName(value)) {
+                    arguments.put(name, value);
                 }
-            }
+            });
         }
     }
 

@@ -7,7 +7,6 @@ import dev.hypha.spi.MemorySizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Finds the processors and the memory that Slurm has granted to a shell. What the user has asked for holds, although
 /// Slurm may round it up.
@@ -22,23 +21,15 @@ final class SlurmGrant {
     static WorkerSize of(RemoteShell shell, Srun srun) throws InterruptedException {
         Optional<Long> ofTask = shell.number("SLURM_CPUS_PER_TASK");
         Optional<Long> granted = ofTask.isPresent() ? ofTask : shell.number("SLURM_CPUS_ON_NODE");
-        Optional<Integer> cpus = srun.size().cpus().or(() -> granted.map(Math::toIntExact));
-        if (srun.size().memory().isPresent()) {
-            return new WorkerSize(cpus, srun.size().memory());
+        WorkerSize asked = srun.request().size();
+        Optional<Integer> cpus = asked.cpus().or(() -> granted.map(Math::toIntExact));
+        if (asked.memory().isPresent()) {
+            return new WorkerSize(cpus, asked.memory());
         }
         long own = cpus.orElse(1);
-        long sharing =
-                srun.sharesMemory() ? Math.max(own, mostCpus(shell.call("variable", "SLURM_JOB_CPUS_PER_NODE"))) : own;
+        long sharing = Math.max(
+                own, srun.sharesMemory() ? srun.allocation().orElseThrow().mostCpus() : 0);
         return new WorkerSize(cpus, memory(shell).map(it -> it.isPerCpu ? it.bytes * own : it.bytes / sharing * own));
-    }
-
-    /// The most processors that a job has on one node, from a list such as `8(x2),4`.
-    static long mostCpus(String list) {
-        return Stream.of(list.replaceAll("\\(.*?\\)", "").split(","))
-                .filter(each -> each.matches("\\d{1,9}"))
-                .mapToLong(Long::parseLong)
-                .max()
-                .orElse(0);
     }
 
     /// The variables have only what was asked for. A cluster's default is in the job's record.

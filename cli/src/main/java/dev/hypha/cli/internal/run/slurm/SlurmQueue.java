@@ -3,6 +3,7 @@ package dev.hypha.cli.internal.run.slurm;
 import dev.hypha.cli.internal.run.hosts.Tool;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.workers.Carrier;
+import dev.hypha.cli.internal.run.workers.Scheduler;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.Collections;
@@ -15,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /// Asks Slurm's controller on behalf of all workers of a run, and tells the user why some wait. Thread safe.
-public final class SlurmQueue implements AutoCloseable {
+public final class SlurmQueue implements Scheduler {
     private static final Pattern QUEUED = Pattern.compile("job (\\d+) queued");
     private static final Pattern KILL_WAIT = Pattern.compile("(?m)^KillWait\\s*=\\s*(\\d{1,5})");
     private static final Duration USUAL_KILL_WAIT = Duration.ofSeconds(30);
@@ -38,14 +39,15 @@ public final class SlurmQueue implements AutoCloseable {
     private final BackgroundLoop loop =
             new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-run-queue"), this::look);
     private Optional<Duration> killWait = Optional.empty();
+    private volatile boolean hasQueuedAll;
 
     // Used only by the loop.
     private final Set<String> reported = new HashSet<>();
     private Duration pause = PAUSE_FIRST;
 
-    public SlurmQueue(Srun srun, int workers, Messages messages) {
+    public SlurmQueue(Srun srun, Messages messages) {
         this.srun = srun;
-        this.workers = workers;
+        this.workers = srun.request().workers();
         this.messages = messages;
         loop.startAfter(PAUSE_FIRST);
     }
@@ -86,7 +88,8 @@ public final class SlurmQueue implements AutoCloseable {
         if (steps > 0 && reported.add("steps")) {
             say(
                     steps,
-                    "job " + srun.allocation().orElse("") + " has no free processors or memory; ask for fewer or"
+                    "job " + srun.allocation().orElseThrow().job()
+                            + " has no free processors or memory; ask for fewer or"
                             + " smaller workers, or add --slurm-option=--overlap if this program runs in a step that holds them");
         }
         if (jobs.isEmpty()) {
@@ -117,6 +120,7 @@ public final class SlurmQueue implements AutoCloseable {
                 .distinct()
                 .sorted()
                 .toList();
+        hasQueuedAll = all.size() >= workers && !reasons.isEmpty();
         if (reported.addAll(reasons)) {
             boolean isLimit = reasons.stream().anyMatch(each -> each.matches("(Assoc|QOS|Partition|Max).*"));
             say(
@@ -130,6 +134,18 @@ public final class SlurmQueue implements AutoCloseable {
 
     private void say(long count, String reason) {
         messages.say("HYP-LAUNCH-009 " + count + " of " + workers + " workers wait for Slurm: " + reason);
+    }
+
+    @Override
+    public boolean hasQueuedAll() {
+        return hasQueuedAll;
+    }
+
+    @Override
+    public Optional<String> request() {
+        List<String> words = srun.words();
+        return Optional.of(Messages.count(workers, srun.allocation().isPresent() ? "step" : "job")
+                + " of Slurm, each by: " + String.join(" ", words.subList(0, words.indexOf("/bin/sh") + 1)));
     }
 
     @Override

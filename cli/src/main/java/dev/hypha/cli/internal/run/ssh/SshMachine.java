@@ -2,20 +2,20 @@ package dev.hypha.cli.internal.run.ssh;
 
 import dev.hypha.cli.internal.run.hosts.Machine;
 import dev.hypha.cli.internal.run.hosts.RemoteShell;
-import dev.hypha.cli.internal.run.hosts.Tool;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.workers.Carrier;
 import dev.hypha.cli.internal.run.workers.OwnSession;
 import dev.hypha.cli.internal.run.workers.WorkerSize;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A host that the system's `ssh` reaches, so that the user's configuration, agent and known hosts apply.
 public final class SshMachine implements Machine {
@@ -40,19 +40,25 @@ public final class SshMachine implements Machine {
     /// By the server that a login meets first. All hosts of a run share it.
     private final Map<String, Semaphore> logins;
 
-    /// The configuration of `ssh` for this host; empty until it is read.
-    private final Map<String, String> settings = new HashMap<>();
+    private final LoginPauses pauses;
 
-    private SshMachine(SshTarget target, WorkerSize size, Map<String, Semaphore> logins) {
+    // Null until the first login.
+    private @Nullable SshConfig config;
+    private List<String> optionsForProxy = List.of();
+
+    private SshMachine(SshTarget target, WorkerSize size, Map<String, Semaphore> logins, Messages messages) {
         this.target = target;
         this.size = size;
         this.logins = logins;
+        pauses = new LoginPauses(System::nanoTime, text -> messages.say(target.name(), text));
     }
 
     /// The machines of one run.
-    public static List<SshMachine> of(List<SshTarget> targets, WorkerSize size) {
+    public static List<SshMachine> of(List<SshTarget> targets, WorkerSize size, Messages messages) {
         Map<String, Semaphore> logins = new ConcurrentHashMap<>();
-        return targets.stream().map(each -> new SshMachine(each, size, logins)).toList();
+        return targets.stream()
+                .map(each -> new SshMachine(each, size, logins, messages))
+                .toList();
     }
 
     @Override
@@ -63,48 +69,44 @@ public final class SshMachine implements Machine {
     /// The words `exec sh` mean the same in every login shell.
     @Override
     public RemoteShell logIn() throws IOException, InterruptedException {
-        Semaphore turns = logins.computeIfAbsent(firstServer(), _ -> new Semaphore(LOGINS_AT_ONCE, true));
+        pauses.checkTurn();
+        SshConfig known = config();
+        String firstServer = known.proxy().orElse(known.get("hostname") + " " + known.get("port"));
+        Semaphore turns = logins.computeIfAbsent(firstServer, _ -> new Semaphore(LOGINS_AT_ONCE, true));
         turns.acquire();
         try {
-            Carrier ssh = Carrier.start(OwnSession.withTerminal(ssh(OPTIONS, List.of("exec sh"))), Carrier.Ending.KILL);
-            SshFailures failures = new SshFailures(target, Optional.ofNullable(settings.get("proxyjump")));
-            return RemoteShell.logIn(ssh, RemoteShell.LOGIN_MAX, failures);
+            Carrier ssh = Carrier.start(OwnSession.withTerminal(command()), Carrier.Ending.KILL);
+            RemoteShell shell =
+                    RemoteShell.logIn(ssh, RemoteShell.LOGIN_MAX, new SshFailures(target, known.get("proxyjump")));
+            pauses.loggedIn();
+            return shell;
+        } catch (LaunchException e) {
+            pauses.failed(e);
+            throw e;
         } finally {
             turns.release();
         }
     }
 
-    private String firstServer() throws InterruptedException {
-        if (settings.isEmpty()) {
-            Tool.Result result = Tool.run(ssh(List.of("-G"), List.of()), "", RemoteShell.LOGIN_MAX);
-            if (result.exitCode() == Tool.NOT_FOUND) {
-                throw LaunchException.ofLogin(
-                        "ssh cannot be started (" + result.errors() + "); install the client of OpenSSH");
-            }
-            result.output()
-                    .lines()
-                    .map(line -> line.split(" ", 2))
-                    .forEach(words -> settings.put(words[0], words[words.length - 1]));
+    private SshConfig config() throws InterruptedException {
+        if (config == null) {
+            SshConfig read = SshConfig.of(target.arguments());
+            optionsForProxy = read.optionsForProxy();
+            config = read;
         }
-        return proxy().orElse(settings.get("hostname") + " " + settings.get("port"));
-    }
-
-    private Optional<String> proxy() {
-        return Optional.ofNullable(settings.get("proxyjump"))
-                .map(jumps -> jumps.split(",", -1)[0])
-                .or(() -> Optional.ofNullable(settings.get("proxycommand")));
+        return config;
     }
 
     /// Behind NAT, the host does not know the address at which this machine reaches it.
     @Override
     public Site describe(RemoteShell shell) throws IOException, InterruptedException {
         String own = shell.call("own_address");
-        List<InetAddress> dialled =
-                List.of(InetAddress.getAllByName(proxy().isPresent() ? own : settings.getOrDefault("hostname", own)));
+        List<InetAddress> dialled = List.of(InetAddress.getAllByName(
+                config().proxy().isPresent() ? own : config().get("hostname").orElse(own)));
         String outer = dialled.contains(InetAddress.getByName(own))
                 ? own
                 : dialled.getFirst().getHostAddress();
-        return new Site(own, own, outer, size, Optional.empty(), false);
+        return new Site(own, own, outer, size, Optional.empty(), false, Map.of());
     }
 
     @Override
@@ -117,8 +119,8 @@ public final class SshMachine implements Machine {
         return Optional.of(logIn());
     }
 
-    private List<String> ssh(List<String> options, List<String> remoteCommand) {
-        return Stream.of(List.of("ssh"), options, target.arguments(), remoteCommand)
+    private List<String> command() {
+        return Stream.of(List.of("ssh"), OPTIONS, optionsForProxy, target.arguments(), List.of("exec sh"))
                 .flatMap(List::stream)
                 .toList();
     }

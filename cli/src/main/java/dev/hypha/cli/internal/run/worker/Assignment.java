@@ -56,7 +56,8 @@ public record Assignment(
         return fields.stream().map(each -> URLEncoder.encode(each, UTF_8)).collect(Collectors.joining(" "));
     }
 
-    static Assignment parse(String line) {
+    /// Reads a [#line].
+    public static Assignment parse(String line) {
         Iterator<String> fields = Stream.of(line.split(" ", -1))
                 .map(each -> URLDecoder.decode(each, UTF_8))
                 .iterator();

@@ -7,6 +7,11 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /// How this process connects to one worker.
 public interface Route {
@@ -26,6 +31,24 @@ public interface Route {
     static void probe(Endpoint.Tcp endpoint, Duration patience) throws IOException {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), (int) patience.toMillis());
+        }
+    }
+
+    /// Probes several endpoints at once.
+    ///
+    /// @throws ExecutionException with the failure of one, if none answers in time
+    static Endpoint.Tcp firstThatAnswers(List<Endpoint.Tcp> endpoints, Duration patience)
+            throws InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
+            return threads.invokeAny(endpoints.stream()
+                    .<Callable<Endpoint.Tcp>>map(each -> () -> {
+                        probe(each, patience);
+                        return each;
+                    })
+                    .toList());
+        } finally {
+            threads.shutdownNow();
         }
     }
 }

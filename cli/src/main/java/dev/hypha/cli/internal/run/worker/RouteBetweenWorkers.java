@@ -5,10 +5,7 @@ import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.TransportException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -61,10 +58,8 @@ final class RouteBetweenWorkers implements Route {
                 .filter(each -> worker.inner().equals(worker.advertised()) || !strangers.contains(each))
                 .toList();
         strangers = List.of();
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            return threads.invokeAny(
-                    candidates.stream().map(RouteBetweenWorkers::probing).toList());
+            return Route.firstThatAnswers(candidates, PATIENCE);
         } catch (ExecutionException e) {
             if (!isKnown && failures.incrementAndGet() >= FAILURES_REPORTED) {
                 isKnown = true;
@@ -76,15 +71,6 @@ final class RouteBetweenWorkers implements Route {
                     worker.advertised().toString(),
                     "cannot connect: " + e.getMessage(),
                     worker.inner().equals(worker.advertised()) ? e.getCause() : null);
-        } finally {
-            threads.shutdownNow();
         }
-    }
-
-    private static Callable<Endpoint.Tcp> probing(Endpoint.Tcp endpoint) {
-        return () -> {
-            Route.probe(endpoint, PATIENCE);
-            return endpoint;
-        };
     }
 }

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The endpoints of a run's workers, by which its members find each other. A lost worker stays in the list until its
 /// successor replaces it, so that calls wait for it. Thread safe.
@@ -33,10 +34,12 @@ public final class WorkerList {
     /// @param inner where its own network does
     public record Entry(String name, Endpoint.Tcp advertised, Endpoint.Tcp inner) {}
 
-    private record Listed(Entry entry, Route route) {}
+    /// @param version that of the list when the others last had to be told of this worker
+    private record Listed(Entry entry, Route route, long version) {}
 
     private final Map<String, Listed> workers = new TreeMap<>();
     private final Map<Discovery, Runnable> followers = new HashMap<>();
+    private long version;
 
     /// Describes a worker or a client that follows this list. No worker is fenced, because there is only one program.
     ///
@@ -49,7 +52,7 @@ public final class WorkerList {
                 .fencing(FencingPolicy.OFF)
                 .options(NodeOptions.DEFAULT.withPlacementTimeout(outageMax));
         return isOnHosts
-                ? member.partialMesh()
+                ? member.connectOnDemand()
                         .transport(security -> new RoutedTransport(
                                 Transports.open(TransportOptions.DEFAULTS, security), this::routeTo))
                 : member;
@@ -64,29 +67,82 @@ public final class WorkerList {
 
     /// Adds a worker, or replaces its predecessor.
     public synchronized void put(Entry worker, Route route) {
-        workers.put(worker.name(), new Listed(worker, route));
+        add(worker, route);
         followers.values().forEach(Runnable::run);
     }
 
-    /// The list as one line, for [#read] in another process. An inner endpoint that hosts of two networks have in
-    /// common would lead to the wrong one.
-    public synchronized String line() {
-        List<Entry> all = workers.values().stream().map(Listed::entry).toList();
-        Map<Endpoint.Tcp, Long> uses = all.stream().collect(Collectors.groupingBy(Entry::inner, Collectors.counting()));
-        return all.stream()
+    private void add(Entry worker, Route route) {
+        version++;
+        @Nullable Listed before = workers.put(worker.name(), new Listed(worker, route, version));
+        Endpoint.Tcp freed = before == null ? worker.inner() : before.entry.inner();
+        workers.replaceAll((_, each) ->
+                each.entry.inner().equals(worker.inner()) || each.entry.inner().equals(freed)
+                        ? new Listed(each.entry, each.route, version)
+                        : each);
+    }
+
+    /// Returns what tells one worker of this list.
+    public Changes changes() {
+        return new Changes();
+    }
+
+    /// Gives each change once, so that what an idle worker receives does not grow with the run. Thread safe.
+    public final class Changes {
+        private long sent;
+
+        private Changes() {}
+
+        /// A line for [#read] in another process, which is empty if nothing has changed.
+        public String next() {
+            synchronized (WorkerList.this) {
+                String line = sent == version ? "" : lineSince(sent);
+                sent = version;
+                return line;
+            }
+        }
+
+        /// Lets the next line have the whole list.
+        public void beginAnew() {
+            synchronized (WorkerList.this) {
+                sent = 0;
+            }
+        }
+    }
+
+    /// An inner endpoint that hosts of two networks have in common would lead to the wrong one.
+    private String lineSince(long sent) {
+        Map<Endpoint.Tcp, Long> uses = workers.values().stream()
+                .collect(Collectors.groupingBy(each -> each.entry.inner(), Collectors.counting()));
+        return workers.values().stream()
+                .filter(each -> each.version > sent)
+                .map(Listed::entry)
                 .map(each -> each.name() + "=" + each.advertised() + "="
                         + (uses.getOrDefault(each.inner(), 0L) > 1 ? each.advertised() : each.inner()))
                 .collect(Collectors.joining(" "));
     }
 
-    synchronized void read(String line, Function<Entry, Route> routes) {
+    /// The endpoints of all workers but one, in their own network.
+    synchronized List<Endpoint.Tcp> innerEndpointsBut(String worker) {
+        return workers.values().stream()
+                .map(Listed::entry)
+                .filter(each -> !each.name().equals(worker))
+                .map(Entry::inner)
+                .toList();
+    }
+
+    /// Takes a line of [Changes].
+    public synchronized void read(String line, Function<Entry, Route> routes) {
+        long before = version;
         Stream.of(line.split(" "))
                 .map(each -> each.split("=", 3))
                 .filter(parts -> parts.length == 3)
                 .map(parts -> new Entry(parts[0], tcp(parts[1]), tcp(parts[2])))
                 .filter(each -> !workers.containsKey(each.name())
                         || !workers.get(each.name()).entry.equals(each))
-                .forEach(each -> put(each, routes.apply(each)));
+                .forEach(each -> add(each, routes.apply(each)));
+        if (version != before) {
+            followers.values().forEach(Runnable::run);
+        }
     }
 
     private static Endpoint.Tcp tcp(String text) {

@@ -12,12 +12,14 @@ import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.core.TaskInfo;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.bridge.FullHeapExit;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.callee.TaskFolder;
 import dev.hypha.processes.internal.node.ProcessService;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.Launcher;
 import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.transport.Endpoint;
@@ -32,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 /// A worker that lives as long as its standard input does. The lines there are:
 ///
 /// 1. its [Assignment], which it answers with [#READY] and its port;
-/// 2. the endpoints of all workers, at least once in each [#HEARTBEAT];
-/// 3. [#FINISH], if the program has returned.
+/// 2. the changes of the [WorkerList], or an empty line, at least once in each [#HEARTBEAT];
+/// 3. [#LEAVE] if the run does not need it for now, or [#FINISH] if the program has returned.
 ///
 /// It ends at the end of its input, and when that stays silent beyond the grace, as on a link that hangs. A worker of a
 /// scheduler drains at SIGTERM.
@@ -51,6 +54,7 @@ public final class WorkerMain {
     public static final String CANNOT_REACH = "hypha-run: cannot reach ";
 
     public static final String FINISH = "finish";
+    public static final String LEAVE = "leave";
     public static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
     /// The property that is true on another machine than the program's.
@@ -59,8 +63,8 @@ public final class WorkerMain {
     /// The property that is true where the working folder is not the program's.
     public static final String OWN_FOLDER = "hypha.run.own-folder";
 
-    /// The property with the seconds that calls get after SIGTERM.
-    public static final String DRAIN_SECONDS = "hypha.run.drain-seconds";
+    /// The property that is true where a scheduler sends its SIGTERM to each process of the worker.
+    public static final String SIGNALS_ALL = "hypha.run.signals-all";
 
     /// The property that stands in for the key `slow-start`, as a worker has no configuration.
     private static final String SLOW_START = "hypha.slow-start";
@@ -73,6 +77,8 @@ public final class WorkerMain {
 
     /// How long detached calls may go on after [#FINISH].
     private static final Duration FINISH_MAX = Duration.ofSeconds(10);
+
+    private static final Duration LEAVING_MAX = Duration.ofDays(7);
 
     /// How long setups and shutdown hooks may take at the end.
     private static final Duration CLOSING_MAX = Duration.ofSeconds(3);
@@ -93,11 +99,15 @@ public final class WorkerMain {
     private final PrintStream output = System.out;
     private final AtomicInteger missedHeartbeats = new AtomicInteger();
     private final CompletableFuture<String> assignment = new CompletableFuture<>();
+    private final Optional<ProcessHandle> keeper = ProcessHandle.current().parent();
+    private final AtomicBoolean isLeaving = new AtomicBoolean();
+    private final Optional<PodExit> pod = PodExit.ofThisWorker();
     private final WorkerList workers = new WorkerList();
     private final WrittenFiles files = new WrittenFiles(Path.of("").toAbsolutePath(), Instant.now());
     private volatile Optional<ClusterRuntime> node = Optional.empty();
     private volatile Optional<ProcessService> processes = Optional.empty();
     private volatile Duration grace = Duration.ZERO;
+    private volatile Runnable atSignal = () -> {};
     private volatile boolean isEnding;
 
     private WorkerMain() {}
@@ -177,6 +187,9 @@ public final class WorkerMain {
                     .toList());
             RunLog.hideBreaks();
             ClusterRuntime started = start(given);
+            if (Boolean.getBoolean(SIGNALS_ALL)) {
+                atSignal = NodeBridge.of(started).expectJobSignal();
+            }
             node = Optional.of(started);
             processes = Optional.of(ProcessService.of(started));
             ErrorGuard.whenFatal((_, _) -> end(1));
@@ -214,11 +227,13 @@ public final class WorkerMain {
         @Nullable String line = input.readLine();
         missedHeartbeats.set(0);
         if (line == null) {
-            end(0);
+            endWithRun();
         } else if (line.equals(FINISH)) {
             awaitDetachedCalls();
             closeChildren();
-            end(0);
+            endWithRun();
+        } else if (line.equals(LEAVE)) {
+            leave();
         } else if (!assignment.complete(line)) {
             workers.read(
                     line, other -> new RouteBetweenWorkers(other, () -> output.println(CANNOT_REACH + other.name())));
@@ -226,11 +241,47 @@ public final class WorkerMain {
         return Duration.ZERO;
     }
 
-    private Duration countSilence() {
+    /// The input also ends for a worker that is not ready in time, when its keeper is killed, and without a grace
+    /// at each break.
+    private void endWithRun() {
+        pod.filter(_ -> node.isPresent()
+                        && grace.isPositive()
+                        && ProcessHandle.current().parent().equals(keeper))
+                .ifPresent(PodExit::endJob);
+        end(0);
+    }
+
+    /// Heartbeats go on meanwhile, since a call that has just arrived may take long.
+    private void leave() {
+        if (isLeaving.compareAndSet(false, true)) {
+            Thread.ofPlatform().name("hypha-run-leave").start(() -> {
+                var _ = node.map(it -> it.drain(LEAVING_MAX));
+                pod.ifPresent(PodExit::endPod);
+                end(0);
+            });
+        }
+    }
+
+    private Duration countSilence() throws InterruptedException {
         if (missedHeartbeats.incrementAndGet() > missedHeartbeatsMax(grace)) {
+            if (pod.isPresent() && node.isPresent()) {
+                endDesertedPod(pod.get(), node.get());
+            }
             end(DESERTED);
         }
         return HEARTBEAT;
+    }
+
+    private void endDesertedPod(PodExit exit, ClusterRuntime own) throws InterruptedException {
+        boolean hasProgram = NodeBridge.of(own).peers().values().stream()
+                .anyMatch(peer -> !peer.hello().runsCalls());
+        own.kill();
+        if (hasProgram) { // on a direct connection, so only the carrier is broken
+            exit.endPod();
+        } else {
+            exit.endJobIfAllAreDeserted(
+                    workers.innerEndpointsBut(own.self().id().name()));
+        }
     }
 
     /// Not a drain, which would hand waiting calls to workers that end too.
@@ -303,7 +354,8 @@ public final class WorkerMain {
     }
 
     private void shutDown() {
-        @Nullable Long seconds = Long.getLong(DRAIN_SECONDS);
+        atSignal.run();
+        @Nullable Long seconds = Long.getLong(Launcher.DRAIN_SECONDS);
         if (seconds != null && !isEnding) {
             node.ifPresent(it -> {
                 var _ = it.drain(Duration.ofSeconds(seconds));

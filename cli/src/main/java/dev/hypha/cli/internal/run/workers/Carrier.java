@@ -58,7 +58,7 @@ public final class Carrier {
         this.process = process;
         this.feeder = feeder;
         this.ending = ending;
-        errors = LastLines.of(process.getErrorStream());
+        errors = LastLines.of(process);
     }
 
     /// Starts a command that must survive Ctrl-C for the farewell, as one of [OwnSession] does.
@@ -95,9 +95,7 @@ public final class Carrier {
 
     /// Returns the exit code, when [#errors] is complete.
     public int awaitEnd() throws InterruptedException {
-        int exitCode = process.waitFor();
-        errors.awaitEnd();
-        return exitCode;
+        return process.waitFor();
     }
 
     /// Ends the command and its proxies. The feeder goes too, so that no farewell gets through.

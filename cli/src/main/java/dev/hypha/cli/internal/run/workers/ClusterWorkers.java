@@ -93,6 +93,11 @@ public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
         return client;
     }
 
+    @Override
+    public Optional<ClusterRuntime> clientWithWorkers() {
+        return owner;
+    }
+
     private Duration grace() {
         return Optional.ofNullable(config.observation().settings().get(GRACE_KEY))
                 .map(Durations::parse)

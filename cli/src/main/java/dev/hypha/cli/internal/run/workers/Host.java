@@ -4,6 +4,7 @@ import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// A place for one worker process.
@@ -19,6 +20,16 @@ public interface Host {
     /// @param grace how long the worker outlives a broken carrier
     /// @throws dev.hypha.cli.internal.run.report.LaunchException with the cause and the remedy
     Started start(RunDescription run, Duration grace) throws IOException, InterruptedException;
+
+    /// Asks the scheduler why the last worker has ended.
+    ///
+    /// @param carrierErrors the last lines of its carrier
+    default Optional<MachineEnd> whyEnded(List<String> carrierErrors) throws InterruptedException {
+        return Optional.empty();
+    }
+
+    /// Gives back the machine of a worker that has left.
+    default void release() throws InterruptedException {}
 
     /// A worker that waits for its assignment.
     sealed interface Started {

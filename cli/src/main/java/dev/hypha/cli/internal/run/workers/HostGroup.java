@@ -5,8 +5,7 @@ import java.util.List;
 /// The hosts of one run.
 ///
 /// @param inheritsVariables whether workers have all variables of the program
-/// @param release gives back what a scheduler still holds, after the workers have ended
-public record HostGroup(Kind kind, List<Host> hosts, boolean inheritsVariables, Runnable release) {
+public record HostGroup(Kind kind, List<Host> hosts, boolean inheritsVariables, Scheduler scheduler) {
     /// Where they come from.
     public enum Kind {
         THIS_MACHINE("pipes"),
@@ -21,12 +20,12 @@ public record HostGroup(Kind kind, List<Host> hosts, boolean inheritsVariables, 
         }
 
         /// Whether hosts are alike, come and go, and may take any time to come.
-        boolean isScheduled() {
+        public boolean isScheduled() {
             return this == KUBERNETES || this == SLURM;
         }
     }
 
     public HostGroup(Kind kind, List<Host> hosts) {
-        this(kind, hosts, kind == Kind.THIS_MACHINE, () -> {});
+        this(kind, hosts, kind == Kind.THIS_MACHINE, Scheduler.NONE);
     }
 }

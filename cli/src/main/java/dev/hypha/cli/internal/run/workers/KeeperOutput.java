@@ -4,18 +4,17 @@ import dev.hypha.cli.internal.run.keeper.Note;
 import dev.hypha.cli.internal.run.report.WorkerOutput;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.core.internal.bridge.OutputBuffer;
+import dev.hypha.spi.internal.IdleThreads;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/// Shows the lines of one keeper on a thread of its own. Printing may block for any time, as behind a pager, and calls
-/// may travel on the same carrier. The keeper sends only a bounded amount beyond [#shown].
+/// Shows the lines of one keeper on a thread of its own, while there are any. Printing may block for any time, as
+/// behind a pager, and calls may travel on the same carrier. The keeper sends only a bounded amount beyond [#shown].
 final class KeeperOutput implements AutoCloseable {
     private final WorkerOutput output;
     private final Consumer<String> whenUnreachable;
-    private final ExecutorService printer =
-            Executors.newSingleThreadExecutor(WorkerProcess.thread("output").factory());
+    private final ExecutorService printer = IdleThreads.serial("hypha-run-output");
     private volatile long shown;
 
     /// @param whenUnreachable gets the name of each worker to which this one cannot connect

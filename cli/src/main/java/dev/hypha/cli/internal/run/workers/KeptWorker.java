@@ -11,7 +11,6 @@ import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.core.internal.bridge.OutputBuffer;
-import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.transport.Backoff;
 import java.io.EOFException;
@@ -22,7 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -35,18 +36,16 @@ final class KeptWorker extends WorkerProcess {
     /// At the end there is less time to wait.
     private static final int LAST_SILENCE_MAX = 2;
 
-    /// Refused logins in quick succession could get the user locked out.
-    private static final Duration AFTER_REFUSAL = Duration.ofSeconds(15);
-
     private static final String GONE = "its process has ended";
 
     private final Host.Kept started;
     private final Duration grace;
     private final KeeperOutput output;
-    private final WorkerList list;
+    private final WorkerList.Changes changes;
     private final TunnelEntrance tunnel = new TunnelEntrance();
     private final Note secret = new Note(Note.Kind.SECRET, 0, UUID.randomUUID().toString());
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final CompletableFuture<Void> afterEnd = new CompletableFuture<>();
     private final AtomicLong carrierSilence = new AtomicLong();
     private final AtomicLong keeperSilence = new AtomicLong();
     private final Backoff pauses = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(3), new SplittableRandom());
@@ -56,6 +55,7 @@ final class KeptWorker extends WorkerProcess {
     private volatile Optional<String> keeper = Optional.empty();
     private volatile Optional<RouteFromProgram> route = Optional.empty();
     private volatile boolean hasReturned;
+    private volatile boolean isLeaving;
     private volatile boolean isEnding;
     private volatile String cause = GONE;
 
@@ -66,7 +66,7 @@ final class KeptWorker extends WorkerProcess {
         this.started = started;
         this.grace = grace;
         this.output = output;
-        this.list = list;
+        this.changes = list.changes();
         carrier = started.carrier();
         session = open(carrier);
     }
@@ -88,19 +88,20 @@ final class KeptWorker extends WorkerProcess {
     @Override
     void assign(Assignment assignment) {
         send(Note.Kind.INPUT, assignment.line());
-        BackgroundLoop heartbeats = new BackgroundLoop(thread("heartbeat"), this::beat).start();
-        thread("notes").start(() -> {
+        Future<?> heartbeats = RunThreads.every(WorkerMain.HEARTBEAT, this::beat);
+        RunThreads.named("notes").start(() -> {
             try {
                 cause = follow();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
-                heartbeats.close();
+                heartbeats.cancel(false);
                 tunnel.close();
                 sayFarewell();
                 output.close();
                 port.completeExceptionally(new EOFException(cause));
                 ended.countDown();
+                afterEnd.complete(null);
             }
         });
     }
@@ -164,13 +165,18 @@ final class KeptWorker extends WorkerProcess {
         switch (note.kind()) {
             case ADDRESS -> {
                 keeper = Optional.of(note.text());
-                session.send(new Note(Note.Kind.INPUT, note.number(), list.line())); // it may now outlive its carrier
+                confirm(note);
             }
             case READY -> port.complete(Integer.parseInt(note.text()));
             case OUTPUT, DROPPED -> {}
             default -> throw new IOException("a keeper cannot send " + note.kind());
         }
         output.take(note);
+    }
+
+    /// From then on, the keeper may outlive its carrier.
+    private synchronized void confirm(Note address) {
+        session.send(new Note(Note.Kind.INPUT, address.number(), changes.next()));
     }
 
     /// Returns why the worker is given up, if it is.
@@ -185,8 +191,6 @@ final class KeptWorker extends WorkerProcess {
             } catch (IOException | LaunchException e) {
                 if (isLastAttempt || route.filter(RouteFromProgram::isRefused).isPresent()) {
                     return Optional.of(GONE);
-                } else if (e instanceof LaunchException failure && !failure.mayPass()) {
-                    Thread.sleep(AFTER_REFUSAL);
                 }
             }
         }
@@ -196,24 +200,34 @@ final class KeptWorker extends WorkerProcess {
     private synchronized void use(Carrier next) {
         carrier = next;
         session = open(next);
+        changes.beginAnew(); // the last carrier may have lost some
         heartbeat();
     }
 
-    private synchronized Duration beat() {
+    private synchronized void beat() {
         keeperSilence.incrementAndGet();
         if (carrierSilence.incrementAndGet() > carrierSilenceMax && keeper.isPresent()) {
-            carrier.kill();
+            carrierSilence.set(0);
+            RunThreads.named("kill").start(carrier::kill);
         }
         heartbeat();
-        return WorkerMain.HEARTBEAT;
     }
 
-    /// Each one says all that the worker has to know, so none is kept for the next carrier.
+    @Override
+    void leave() {
+        isLeaving = true;
+        heartbeat();
+    }
+
+    /// The first one on a carrier says all that the worker has to know, so none is kept for the next carrier.
     @Override
     synchronized void heartbeat() {
         boolean closes = isEnding;
         if (keeper.isPresent()) {
-            send(Note.Kind.INPUT, hasReturned ? WorkerMain.FINISH : list.line());
+            send(Note.Kind.INPUT, hasReturned ? WorkerMain.FINISH : changes.next());
+            if (isLeaving) {
+                send(Note.Kind.INPUT, WorkerMain.LEAVE);
+            }
             if (closes) {
                 send(Note.Kind.END_OF_INPUT, "");
             }
@@ -233,6 +247,16 @@ final class KeptWorker extends WorkerProcess {
     String awaitEnd() throws InterruptedException {
         ended.await();
         return cause;
+    }
+
+    @Override
+    void whenEnded(Runnable action) {
+        var _ = afterEnd.thenRun(action);
+    }
+
+    @Override
+    List<String> carrierErrors() {
+        return carrier.errors();
     }
 
     @Override

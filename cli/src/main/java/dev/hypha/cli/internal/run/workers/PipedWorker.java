@@ -23,7 +23,7 @@ final class PipedWorker extends WorkerProcess {
     private final WorkerOutput output;
     private final PrintWriter input;
     private final OutputBuffer printed = new OutputBuffer(System::nanoTime);
-    private final Thread reader = thread("output").unstarted(this::read);
+    private final Thread reader = RunThreads.named("output").unstarted(this::read);
     private final BackgroundLoop heartbeats;
     private volatile boolean wasSilent;
 
@@ -31,13 +31,14 @@ final class PipedWorker extends WorkerProcess {
         this.process = process;
         this.output = output;
         input = new PrintWriter(process.getOutputStream(), true, UTF_8);
-        heartbeats = whileAlive("heartbeat", WorkerMain.HEARTBEAT, () -> input.println(list.line()));
+        WorkerList.Changes changes = list.changes();
+        heartbeats = whileAlive("heartbeat", WorkerMain.HEARTBEAT, () -> input.println(changes.next()));
         reader.start();
         whileAlive("terminal", WorkerMain.OUTPUT_PERIOD, this::showOutput).start();
     }
 
     private BackgroundLoop whileAlive(String name, Duration period, Runnable round) {
-        return new BackgroundLoop(thread(name), () -> {
+        return new BackgroundLoop(RunThreads.named(name), () -> {
             round.run();
             return process.isAlive() ? period : BackgroundLoop.END;
         });
@@ -52,6 +53,18 @@ final class PipedWorker extends WorkerProcess {
     @Override
     void heartbeat() {
         heartbeats.wake();
+    }
+
+    @Override
+    void whenEnded(Runnable action) {
+        RunThreads.named("end").start(() -> {
+            try {
+                process.waitFor(); // `onExit` needs the common pool, which the program may keep busy
+                action.run();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     @Override

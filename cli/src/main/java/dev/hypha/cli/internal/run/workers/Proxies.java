@@ -8,22 +8,26 @@ import java.util.concurrent.ConcurrentHashMap;
 /// it does itself, and would outlast it on a link that hangs. Once it has ended, nothing shows whose they were.
 final class Proxies {
     /// By then `ssh` has started its proxies, unless the machine is busy.
-    private static final Duration FIRST_SEARCH = Duration.ofSeconds(1);
+    private static final Duration LOOK = Duration.ofSeconds(1);
 
     private final Set<ProcessHandle> found = ConcurrentHashMap.newKeySet();
 
-    /// Looks for the children of a command at growing intervals, and kills them as soon as it fails.
+    /// Looks for the children of a command at growing intervals, and kills them when it has failed.
     void watch(Process command) {
-        WorkerProcess.thread("proxies").start(() -> {
-            try {
-                for (Duration pause = FIRST_SEARCH; !command.waitFor(pause); pause = pause.multipliedBy(2)) {
-                    command.descendants().forEach(found::add);
+        lookAfter(1, command);
+    }
+
+    /// @param seconds since the command began
+    private void lookAfter(long seconds, Process command) {
+        RunThreads.after(LOOK, () -> {
+            if (command.isAlive()) {
+                if (Long.bitCount(seconds) == 1) {
+                    RunThreads.named("proxies")
+                            .start(() -> command.descendants().forEach(found::add));
                 }
-                if (command.exitValue() != 0) {
-                    kill();
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+                lookAfter(seconds + 1, command);
+            } else if (command.exitValue() != 0) {
+                kill();
             }
         });
     }

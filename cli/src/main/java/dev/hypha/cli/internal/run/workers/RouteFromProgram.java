@@ -22,6 +22,7 @@ final class RouteFromProgram implements Route {
     private final Duration patience;
     private final TunnelEntrance tunnel;
     private volatile boolean wasDirect;
+    private volatile boolean wasSilent;
     private volatile boolean hasStranger;
 
     RouteFromProgram(Endpoint.Tcp direct, Duration roundTrip, TunnelEntrance tunnel) {
@@ -38,7 +39,11 @@ final class RouteFromProgram implements Route {
                 wasDirect = true;
                 return connection;
             } catch (TransportException e) {
-                hasStranger = !wasDirect; // a private address may be that of a machine in the user's own network
+                // A private address may be that of a machine in the user's own network, but a busy worker is silent
+                // too.
+                boolean mayBeBusy = e.code() == TransportException.Code.HANDSHAKE_TIMEOUT && !wasSilent;
+                wasSilent = true;
+                hasStranger = !wasDirect && !mayBeBusy;
             }
         }
         return dialler.connect(tunnel.endpoint());

@@ -29,7 +29,7 @@ final class TunnelEntrance implements AutoCloseable {
 
     /// @param worker as its keeper reaches it
     void leadTo(Endpoint.Tcp worker) {
-        WorkerProcess.thread("tunnel").start(() -> {
+        Thread.ofVirtual().name("hypha-run-tunnel").start(() -> {
             try {
                 while (true) {
                     forward(server.accept(), worker);

@@ -7,13 +7,13 @@ import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.spi.internal.Durations;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// This end of a [WorkerMain]: it writes the worker's input, and shows its output. It has platform threads, so that a
-/// program that keeps all virtual ones busy does not stop the heartbeats.
+/// This end of a [WorkerMain]: it writes the worker's input, and shows its output.
 abstract sealed class WorkerProcess permits PipedWorker, KeptWorker {
     /// A setup of the program may load a large model.
     private static final Duration START_MAX = Duration.ofMinutes(5);
@@ -29,8 +29,14 @@ abstract sealed class WorkerProcess permits PipedWorker, KeptWorker {
     /// Sends the assignment, and then heartbeats.
     abstract void assign(Assignment assignment);
 
-    /// Sends the list of workers now.
+    /// Sends the changes of the list of workers now.
     abstract void heartbeat();
+
+    /// Asks a worker of a scheduler to finish its calls, to hand over its shared values, and to end.
+    void leave() {}
+
+    /// Runs a quick action when [#awaitEnd] no longer waits for the worker.
+    abstract void whenEnded(Runnable action);
 
     /// Returns the cause of the end, after the last output is shown.
     abstract String awaitEnd() throws InterruptedException;
@@ -48,12 +54,13 @@ abstract sealed class WorkerProcess permits PipedWorker, KeptWorker {
         };
     }
 
-    static Thread.Builder thread(String name) {
-        return Thread.ofPlatform().daemon().name("hypha-run-" + name);
-    }
-
     /// Returns how this machine connects to the worker, once that listens.
     abstract Route routeTo(WorkerList.Entry worker);
+
+    /// The last lines of the command that has led to the worker.
+    List<String> carrierErrors() {
+        return List.of();
+    }
 
     /// Whether the program's calls reach the worker only through its carrier.
     boolean isTunnelled() {

@@ -1,9 +1,12 @@
 package dev.hypha.cli.internal.run.workers;
 
+import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.spi.internal.Launcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// How much of its machine one worker may use. What is empty has no limit.
 ///
@@ -29,6 +32,15 @@ public record WorkerSize(Optional<Integer> cpus, Optional<Long> memory) {
             }
         }
         return options;
+    }
+
+    /// Such as `4 processors and 3.9 GB`; empty if it has no limit.
+    public Optional<String> text() {
+        return Stream.of(
+                        cpus.map(count -> Messages.count(count, "processor")),
+                        memory.map(bytes -> String.format(Locale.ROOT, "%.1f GB", bytes / (double) (1 << 30))))
+                .flatMap(Optional::stream)
+                .reduce((one, other) -> one + " and " + other);
     }
 
     private static double percentage(List<String> options) {

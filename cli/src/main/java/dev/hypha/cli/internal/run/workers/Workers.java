@@ -4,10 +4,12 @@ import dev.hypha.cli.internal.run.description.RunDescription;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.spi.internal.Launcher;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Where the functions of a run execute.
 public interface Workers {
@@ -19,7 +21,8 @@ public interface Workers {
     /// Begins what takes long on other machines, and returns at once.
     default void launch(RunDescription run) {}
 
-    /// Returns when each worker that the program waits for has its code, or has failed. It reports each failure.
+    /// Returns when each worker that the program waits for has its code, or has failed, or when a scheduler has
+    /// queued them all. It reports each failure.
     ///
     /// @param listeners those of [#connect], for a client that is started in advance
     /// @throws dev.hypha.cli.internal.run.report.LaunchException if all have failed
@@ -36,6 +39,24 @@ public interface Workers {
     /// Called instead of [#end] while threads of the program still run, just before the JVM halts. It must give no call
     /// an outcome. Workers notice by themselves that the JVM is gone.
     default void abandon() {}
+
+    /// A client by which they can be asked something now; empty while none runs yet.
+    Optional<ClusterRuntime> clientWithWorkers();
+
+    /// As [Launcher#image].
+    default Optional<Launcher.Image> image() {
+        return Optional.empty();
+    }
+
+    /// As [Launcher#limitThatEnded].
+    default Optional<Launcher.Limit> limitThatEnded(String worker, long attemptNanos) {
+        return Optional.empty();
+    }
+
+    /// As [Launcher#workersSince].
+    default List<String> startedSince(long nanos) {
+        return List.of();
+    }
 
     /// Whether they have all variables of the program.
     default boolean inheritVariables() {

@@ -7,7 +7,9 @@
 
     # srun --export=NONE sets neither.
     [ -n "${HOME:-}" ] || eval "HOME=~$(id -un | tr -cd 'A-Za-z0-9._@-')"
-    export HOME PATH
+    # A pod's user has no name.
+    USER=${USER:-$(id -un 2>/dev/null)} || USER=hypha
+    export HOME PATH USER
 
     answer() { printf 'hypha-run: %s\n' "$*"; }
     fail() { printf '%s\n' "$*"; exit 73; }
@@ -24,6 +26,23 @@
             *) set -- '' ;;
         esac
         answer "$(nproc 2>/dev/null),$(sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo 2>/dev/null),$1"
+    }
+
+    # The host's TMPDIR, unless it is of no use or the host's options for Java choose the folder.
+    temporary_folder() {
+        case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in *java.io.tmpdir*) answer; return ;; esac
+        case ${TMPDIR:-} in /*) [ -d "$TMPDIR" ] && [ -w "$TMPDIR" ] && answer "$TMPDIR" && return ;; esac
+        answer
+    }
+
+    # prepare COMMAND: takes over the variables that it sets. `module` and the like exist only in a login shell, whose
+    # profile may set the PATH anew.
+    prepare() {
+        set -- "$(command -v bash || echo sh)" "$1" "$(command -v sh)"
+        variables=$("$1" -lc 'PATH=$1:$PATH; eval "$2" >&2 5>&- && exec "$3" -c "export -p >&5"' sh "$PATH" "$2" "$3" \
+            5>&1 >&2 </dev/null 3<&- 4>&-) || fail "--prepare has failed with exit code $?; try it there with bash -l"
+        command eval "$variables" 2>/dev/null
+        answer
     }
 
     own_address() {
@@ -58,6 +77,7 @@
     # On a link that hangs, sshd may keep this shell for hours. So it ends after two minutes without a new byte.
     watch_for_silence() {
         seconds=0 before=''
+        trap 'seconds=0' USR1
         while [ $seconds -lt 120 ]; do
             sleep 1
             kill -0 $$ || return
@@ -67,6 +87,9 @@
         done
         kill $$
     }
+
+    # For a host that waits for its turn to receive.
+    stay() { kill -USR1 $watcher; answer; }
 
     # sizes NAME...: the size and the name of each that is there.
     sizes() { answer $(cd "$cache" && { touch -ac "$@"; wc -c "$@"; } 2>/dev/null); }
@@ -106,7 +129,7 @@
     # find_java VERSION FOLDER: the home of that version or a later one, or nothing. FOLDER is that of unpack_java.
     find_java() {
         touch -ac "$cache/$2"
-        for java in "${JAVA_HOME:-}" "$cache/$2" /usr/lib/jvm/* "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* \
+        for java in "${GRANTED_JAVA:-}" "${JAVA_HOME:-}" "$cache/$2" /usr/lib/jvm/* "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* \
             /Library/Java/JavaVirtualMachines/*/Contents/Home; do
             is_java "$1" && answer "$java" && return
         done

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class RunDescriptionTest {
         return RunDescription.of(
                 null,
                 JvmOptions.of(List.of(ofProgram.split(" "))),
-                new RunDescription.ForWorkers(List.of(ofWorkers), Map.of(), Map.of(), true));
+                new RunDescription.ForWorkers(List.of(ofWorkers), Map.of(), Map.of(), true, Optional.empty()));
     }
 
     @Test

@@ -28,7 +28,7 @@ class PodTemplateTest {
     }
 
     private static Json build(String yaml, WorkerSize size) throws InterruptedException {
-        return new PodTemplate(Optional.of(yaml), Optional.empty(), size).build();
+        return new PodTemplate(Optional.of(yaml), Optional.empty(), Optional.empty(), size).build();
     }
 
     @Test
@@ -119,7 +119,8 @@ class PodTemplateTest {
         assertEquals(
                 List.of("requests.cpu", "limits.memory"),
                 worker.objects("env").stream()
-                        .filter(each -> each.has("valueFrom"))
+                        .filter(each -> each.has("valueFrom")
+                                && each.object("valueFrom").has("resourceFieldRef"))
                         .map(each -> each.object("valueFrom")
                                 .object("resourceFieldRef")
                                 .text("resource"))
