@@ -30,12 +30,12 @@ public interface Machine {
     /// @return empty if that machine is known to be gone
     Optional<RemoteShell> logInAgain() throws IOException, InterruptedException;
 
-    /// As [Host#whyEnded].
+    /// As [dev.hypha.cli.internal.run.workers.Host#whyEnded].
     default Optional<MachineEnd> whyEnded(List<String> carrierErrors) throws InterruptedException {
         return Optional.empty();
     }
 
-    /// As [Host#release].
+    /// As [dev.hypha.cli.internal.run.workers.Host#release].
     default void release() throws InterruptedException {}
 
     /// How the user gives it a Java.

@@ -39,8 +39,13 @@
     # profile may set the PATH anew.
     prepare() {
         set -- "$(command -v bash || echo sh)" "$1" "$(command -v sh)"
-        variables=$("$1" -lc 'PATH=$1:$PATH; eval "$2" >&2 5>&- && exec "$3" -c "export -p >&5"' sh "$PATH" "$2" "$3" \
-            5>&1 >&2 </dev/null 3<&- 4>&-) || fail "--prepare has failed with exit code $?; try it there with bash -l"
+        # A background job of the command may keep the pipe open, so a last line ends the list.
+        variables=$({
+            "$1" -lc 'PATH=$1:$PATH; eval "$2" >&2 5>&- && exec "$3" -c "export -p >&5"' sh "$PATH" "$2" "$3" \
+                5>&1 >&2 </dev/null 3<&- 4>&-
+            echo "# hypha-run exit code $?"
+        } | while IFS= read -r line && printf '%s\n' "$line" && [ "${line% *}" != '# hypha-run exit code' ]; do :; done)
+        [ "${variables##* }" = 0 ] || fail "--prepare has failed with exit code ${variables##* }; try it there with bash -l"
         command eval "$variables" 2>/dev/null
         answer
     }
