@@ -1,11 +1,10 @@
 package dev.hypha;
 
-import dev.hypha.spi.internal.CallArguments;
+import dev.hypha.spi.InputNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The content of a [ProgressLine].
@@ -42,17 +41,10 @@ record ProgressText(long done, long total, long failed, String underWay, long re
         String function = handle.call().function().name();
         String name = handle.call()
                 .name()
-                .or(() -> firstFile(handle.call()))
+                .or(() -> InputNames.firstFile(handle.call()))
                 .orElse(function.substring(function.lastIndexOf('.') + 1));
         Progress progress = handle.progress();
         return progress.total() == 0 ? name : name + " " + percent(progress.done(), progress.total()) + " %";
-    }
-
-    private static Optional<String> firstFile(Call<?> call) {
-        return CallArguments.of(call).values().stream()
-                .filter(DataFile.class::isInstance)
-                .map(file -> CallArguments.pathOf((DataFile) file).replaceAll("\\p{Cc}", " "))
-                .findFirst();
     }
 
     static ProgressText of(Progress progress) {

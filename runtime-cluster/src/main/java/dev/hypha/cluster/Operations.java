@@ -33,7 +33,7 @@ import dev.hypha.core.TaskSearch;
 import dev.hypha.core.TaskStack;
 import dev.hypha.core.TimelineQuery;
 import dev.hypha.core.internal.bridge.NodeBridge;
-import dev.hypha.core.internal.callee.ProgramFiles;
+import dev.hypha.core.internal.bridge.ProgramFiles;
 import dev.hypha.security.Identity;
 import dev.hypha.security.internal.rights.Action;
 import java.time.Duration;

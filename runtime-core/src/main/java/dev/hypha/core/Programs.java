@@ -1,8 +1,8 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.bridge.ProgramFiles;
 import dev.hypha.core.internal.callee.JobSignal;
 import dev.hypha.core.internal.callee.ProcessTrees;
-import dev.hypha.core.internal.callee.ProgramFiles;
 import dev.hypha.core.internal.support.Timers;
 import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;

@@ -16,6 +16,7 @@ import dev.hypha.transport.Features;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class CallTreesTest {
     private static final long RELEASE = Features.ALL & ~Features.TREES;
+    private static final CountDownLatch ROOTS_SPAWNED = new CountDownLatch(1);
 
     private final FakeTransport.Network network = new FakeTransport.Network();
     private final List<Node> nodes = new ArrayList<>();
@@ -48,6 +50,7 @@ class CallTreesTest {
     /// All calls with one number share their outcome, also those of other trees.
     @DistributedFunction
     static int needs(int number) throws InterruptedException {
+        ROOTS_SPAWNED.await(); // else the first root could make all other calls before their own roots exist
         return number == 0
                 ? 0
                 : 1 + TaskContext.current().runtime().spawn(keyed(number - 1)).join();
@@ -100,6 +103,7 @@ class CallTreesTest {
         List<JoinHandle<Integer>> calls = IntStream.range(0, 200)
                 .mapToObj(each -> client.spawn(keyed(199 - each)))
                 .toList();
+        ROOTS_SPAWNED.countDown();
         assertEquals(199, calls.getFirst().join());
         assertFalse(nodes.stream()
                 .map(each -> each.parts().dispatcher().node().functions().get(CallTreesTestCalls.NEEDS.id()))

@@ -1,6 +1,6 @@
 package dev.hypha.core.internal.remember;
 
-import dev.hypha.core.internal.callee.ProgramFiles;
+import dev.hypha.core.internal.bridge.ProgramFiles;
 import dev.hypha.core.internal.reach.Hashes;
 import dev.hypha.spi.internal.Launcher;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package dev.hypha.core.internal.callee;
+package dev.hypha.core.internal.bridge;
 
 import dev.hypha.spi.internal.Digest;
 import dev.hypha.spi.internal.LocalDisk;
