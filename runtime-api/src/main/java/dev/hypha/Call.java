@@ -180,6 +180,25 @@ public final class Call<R> {
                 : function.declaredOptions().timeLimit();
     }
 
+    /// The same call, which waits only so long for a processor at the place of [Strategy#near]. It may then move to any
+    /// node that is idle. Without this, it stays.
+    ///
+    /// @param time a positive duration, such as the time that fetching its data would take
+    /// @return the new call
+    public Call<R> localityWait(Duration time) {
+        if (!time.isPositive()) {
+            throw new IllegalArgumentException("the locality wait of a call must be positive, was " + time);
+        }
+        return new Call<>(function, arguments, options, notes.withLocalityWait(time));
+    }
+
+    /// The time that was given to [#localityWait(Duration)].
+    ///
+    /// @return empty if the call stays at its place
+    public Optional<Duration> localityWait() {
+        return notes.localityWait();
+    }
+
     /// The same call, retried by this policy.
     ///
     /// @param policy how often to try
@@ -290,6 +309,14 @@ public final class Call<R> {
     /// @return the arguments
     public Object arguments() {
         return arguments;
+    }
+
+    /// The same call with other arguments. For runtimes.
+    ///
+    /// @param other of the class of [#arguments]
+    /// @return the new call
+    public Call<R> withArguments(Object other) {
+        return new Call<>(function, arguments.getClass().cast(other), options, notes);
     }
 
     /// The options of the call.

@@ -32,7 +32,9 @@ public final class CallFailedException extends RuntimeException {
         this.failure = failure;
         this.givenUp = whyNotAgain.isPresent()
                 || failure instanceof Failure.Poisoned
-                || (failure instanceof Failure.Threw && isRetried(call));
+                || (failure instanceof Failure.Threw
+                        && isRetried(call)
+                        && !call.retries().retriesOnlyAfterLoss());
         if (failure instanceof Failure.Threw threw) {
             initCause(new RemoteCause(threw.thrown()));
         } else if (failure instanceof Failure.TimedOut late && !late.stack().isEmpty()) {

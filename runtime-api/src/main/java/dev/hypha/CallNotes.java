@@ -13,18 +13,20 @@ import java.util.Optional;
 /// @param prioritized whether the caller has set a priority, which may be 0
 /// @param unit the unit of code in which the call runs, or empty
 /// @param timeLimit the limit of each attempt that the caller has set, or empty
+/// @param localityWait how long the call waits at the place of `near`, or empty for any time
 record CallNotes(
         Optional<String> name,
         Optional<RetryRules> retries,
         boolean placed,
         boolean prioritized,
         Optional<String> unit,
-        Optional<Duration> timeLimit) {
+        Optional<Duration> timeLimit,
+        Optional<Duration> localityWait) {
     /// The longest name, in characters; longer names are cut.
     static final int NAME_LENGTH_MAX = 256;
 
-    static final CallNotes NONE =
-            new CallNotes(Optional.empty(), Optional.empty(), false, false, Optional.empty(), Optional.empty());
+    static final CallNotes NONE = new CallNotes(
+            Optional.empty(), Optional.empty(), false, false, Optional.empty(), Optional.empty(), Optional.empty());
 
     private static final String CUT = "…";
 
@@ -33,27 +35,32 @@ record CallNotes(
         if (line.isEmpty()) {
             throw new IllegalArgumentException("the name of a call must not be blank, was \"" + changed + "\"");
         }
-        return new CallNotes(Optional.of(line), retries, placed, prioritized, unit, timeLimit);
+        return new CallNotes(Optional.of(line), retries, placed, prioritized, unit, timeLimit, localityWait);
     }
 
     CallNotes withRetries(RetryRules changed) {
-        return new CallNotes(name, Optional.of(changed), placed, prioritized, unit, timeLimit);
+        return new CallNotes(name, Optional.of(changed), placed, prioritized, unit, timeLimit, localityWait);
     }
 
     CallNotes withPlacement() {
-        return placed ? this : new CallNotes(name, retries, true, prioritized, unit, timeLimit);
+        return placed ? this : new CallNotes(name, retries, true, prioritized, unit, timeLimit, localityWait);
     }
 
     CallNotes withPriority() {
-        return new CallNotes(name, retries, placed, true, unit, timeLimit);
+        return new CallNotes(name, retries, placed, true, unit, timeLimit, localityWait);
     }
 
     CallNotes withUnit(String changed) {
-        return new CallNotes(name, retries, placed, prioritized, Optional.of(UnitNames.checked(changed)), timeLimit);
+        return new CallNotes(
+                name, retries, placed, prioritized, Optional.of(UnitNames.checked(changed)), timeLimit, localityWait);
     }
 
     CallNotes withTimeLimit(Duration changed) {
-        return new CallNotes(name, retries, placed, prioritized, unit, Optional.of(changed));
+        return new CallNotes(name, retries, placed, prioritized, unit, Optional.of(changed), localityWait);
+    }
+
+    CallNotes withLocalityWait(Duration changed) {
+        return new CallNotes(name, retries, placed, prioritized, unit, timeLimit, Optional.of(changed));
     }
 
     /// Makes the name a single line, because logs and tables show it in one line.

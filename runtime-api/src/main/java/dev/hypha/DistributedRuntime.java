@@ -4,6 +4,7 @@ import dev.hypha.spi.RuntimeProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 
 /// Runs calls here or on other nodes, with the same meaning in both places.
@@ -91,6 +92,16 @@ public interface DistributedRuntime extends AutoCloseable {
     ///
     /// @return a snapshot, in the order of their names
     List<NodeInfo> nodes();
+
+    /// The present start of a node, for [Placement#onIncarnation].
+    ///
+    /// @param node this node or a worker
+    /// @return empty if it is not connected
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default Optional<NodeIncarnation> incarnationOf(NodeId node) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot tell the starts of a node apart");
+    }
 
     /// Refuses new calls, waits until the running and the spawned ones have ended, then leaves the cluster and
     /// releases all resources. Calls that still run after the configured drain timeout are cancelled. Idempotent.

@@ -13,6 +13,9 @@ public final class NodeLabels {
     /// set them itself, so placements and policies can rely on them.
     public static final String RESTRICTED_PREFIX = "node.hypha.dev/";
 
+    /// The number of a node's [NodeIncarnation]. Only placement sees it.
+    public static final String INCARNATION = "hypha.incarnation";
+
     private static final String RESOURCE_PREFIX = "resource/";
 
     private NodeLabels() {}

@@ -81,12 +81,21 @@ public record Placement(Rules rules, Strategy strategy, boolean rejecting) {
     }
 
     /// Exactly this node. `NoSchedule` taints are ignored because the caller named the node; `NoExecute` taints
-    /// are not.
+    /// are not. After a restart, calls go to the new node of that name; see [#onIncarnation].
     ///
     /// @param node the node
     /// @return the placement
     public static Placement onNode(NodeId node) {
         return ANY.pinnedTo(node);
+    }
+
+    /// Like [#onNode], but only until that node restarts or is replaced. Calls are then `Unplaceable`.
+    ///
+    /// @param incarnation from [DistributedRuntime#incarnationOf]
+    /// @return the placement
+    public static Placement onIncarnation(NodeIncarnation incarnation) {
+        return selecting(Selector.where(NodeLabels.INCARNATION).in(Long.toString(incarnation.number())))
+                .pinnedTo(incarnation.node());
     }
 
     /// Nodes that have GPUs: a label `gpu`, or at least one of the resource `gpu`.

@@ -3,6 +3,7 @@ package dev.hypha;
 import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
@@ -50,6 +51,17 @@ public final class ProgressLine implements AutoCloseable {
     private final Thread atExit = new Thread(this::end, "hypha-progress-line-end");
     private boolean ended;
 
+    /// Whether a line was written, or must be at the end, where there is no terminal.
+    private volatile boolean owesLastLine = true;
+
+    /// The state of some calls.
+    ///
+    /// @param counts of those that were spawned so far
+    /// @param total how many there will be, 0 if not known
+    /// @param remembered how many of the successes come from an earlier run
+    /// @param running those without an outcome
+    public record Calls(JoinScope.Counts counts, long total, long remembered, List<? extends JoinHandle<?>> running) {}
+
     ProgressLine(
             Supplier<ProgressText> state, boolean terminal, PrintStream out, PrintStream lines, IntSupplier width) {
         this.state = state;
@@ -68,6 +80,16 @@ public final class ProgressLine implements AutoCloseable {
     public static ProgressLine of(JoinScope<?> scope, long total) {
         checkTotal(total);
         return begin(() -> ProgressText.of(scope, total), System.out, System.err);
+    }
+
+    /// Shows the progress of one step of a job. Without a terminal, a step of less than 2 seconds writes nothing.
+    ///
+    /// @param calls called ten times a second, on a thread of the line
+    /// @return the line, to be closed
+    public static ProgressLine ofStep(Supplier<Calls> calls) {
+        ProgressLine line = begin(() -> ProgressText.of(calls.get()), System.out, System.err);
+        line.owesLastLine = false;
+        return line;
     }
 
     /// Shows counts of any kind. The message says what is being worked on.
@@ -152,6 +174,7 @@ public final class ProgressLine implements AutoCloseable {
                     columns = drawn % REDRAWS_WITH_ONE_WIDTH == 0 ? width.getAsInt() : columns;
                     redraw(columns);
                 } else {
+                    owesLastLine = true;
                     writeLine();
                     pause = Math.min(2 * pause, LINE_MILLIS_MAX);
                 }
@@ -189,7 +212,7 @@ public final class ProgressLine implements AutoCloseable {
     /// Ends the line. A second time does nothing.
     @Override
     public void close() {
-        if (!terminal) {
+        if (!terminal && owesLastLine) {
             writeLine();
         }
         end();

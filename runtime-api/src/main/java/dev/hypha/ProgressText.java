@@ -24,17 +24,21 @@ record ProgressText(long done, long total, long failed, String underWay, long re
 
     /// The content for the current state of a scope.
     static ProgressText of(JoinScope<?> scope, long total) {
-        JoinScope.Counts counts = scope.counts();
-        List<? extends JoinHandle<?>> running = scope.running();
+        return of(new ProgressLine.Calls(scope.counts(), total, scope.remembered(), scope.running()));
+    }
+
+    static ProgressText of(ProgressLine.Calls state) {
+        JoinScope.Counts counts = state.counts();
+        List<? extends JoinHandle<?>> running = state.running();
         String calls =
                 running.stream().limit(CALLS_NAMED_MAX).map(ProgressText::call).collect(Collectors.joining(", "));
         int more = running.size() - CALLS_NAMED_MAX;
         return new ProgressText(
                 counts.succeeded() + counts.failed(),
-                total,
+                state.total(),
                 counts.failed(),
                 more > 0 ? calls + " and " + more + " more" : calls,
-                scope.remembered());
+                state.remembered());
     }
 
     private static String call(JoinHandle<?> handle) {

@@ -23,18 +23,21 @@ public final class RetryRules {
     private final List<Predicate<? super Failure>> conditions;
     private final boolean evenIfChildrenGaveUp;
     private final boolean evenAfterTimeout;
+    private final boolean onlyAfterLoss;
 
     private RetryRules(
             RetryPolicy policy,
             List<String> excepted,
             List<Predicate<? super Failure>> conditions,
             boolean evenIfChildrenGaveUp,
-            boolean evenAfterTimeout) {
+            boolean evenAfterTimeout,
+            boolean onlyAfterLoss) {
         this.policy = policy;
         this.excepted = List.copyOf(excepted);
         this.conditions = List.copyOf(conditions);
         this.evenIfChildrenGaveUp = evenIfChildrenGaveUp;
         this.evenAfterTimeout = evenAfterTimeout;
+        this.onlyAfterLoss = onlyAfterLoss;
     }
 
     /// The rules of a policy, without exceptions.
@@ -42,7 +45,7 @@ public final class RetryRules {
     /// @param policy how often to try
     /// @return the rules
     public static RetryRules of(RetryPolicy policy) {
-        return new RetryRules(Objects.requireNonNull(policy, "policy"), List.of(), List.of(), false, false);
+        return new RetryRules(Objects.requireNonNull(policy, "policy"), List.of(), List.of(), false, false, false);
     }
 
     /// The same rules, but exceptions of these classes and their subclasses are not retried, nor are exceptions
@@ -82,7 +85,7 @@ public final class RetryRules {
             }
             more.add(name);
         }
-        return new RetryRules(policy, more, conditions, evenIfChildrenGaveUp, evenAfterTimeout);
+        return new RetryRules(policy, more, conditions, evenIfChildrenGaveUp, evenAfterTimeout, onlyAfterLoss);
     }
 
     /// The same rules, but failures for which `condition` holds are not retried.
@@ -98,7 +101,7 @@ public final class RetryRules {
     public RetryRules unless(Predicate<? super Failure> condition) {
         List<Predicate<? super Failure>> more = new ArrayList<>(conditions);
         more.add(Objects.requireNonNull(condition, "condition"));
-        return new RetryRules(policy, excepted, more, evenIfChildrenGaveUp, evenAfterTimeout);
+        return new RetryRules(policy, excepted, more, evenIfChildrenGaveUp, evenAfterTimeout, onlyAfterLoss);
     }
 
     /// The same rules, but the call is also retried if its function let the [CallFailedException] of a call that
@@ -110,7 +113,7 @@ public final class RetryRules {
     ///
     /// @return the new rules
     public RetryRules evenIfChildrenGaveUp() {
-        return new RetryRules(policy, excepted, conditions, true, evenAfterTimeout);
+        return new RetryRules(policy, excepted, conditions, true, evenAfterTimeout, onlyAfterLoss);
     }
 
     /// The same rules, but a call of an idempotent function is also retried if an attempt exceeds its time limit.
@@ -118,7 +121,22 @@ public final class RetryRules {
     ///
     /// @return the new rules
     public RetryRules evenAfterTimeout() {
-        return new RetryRules(policy, excepted, conditions, evenIfChildrenGaveUp, true);
+        return new RetryRules(policy, excepted, conditions, evenIfChildrenGaveUp, true, onlyAfterLoss);
+    }
+
+    /// The same rules, but an exception of the function uses no further attempt. They are all for lost nodes and the
+    /// like. Unlike with `except`, the call still runs again if the node was at fault, as after a full heap.
+    ///
+    /// @return the new rules
+    public RetryRules onlyAfterLoss() {
+        return new RetryRules(policy, excepted, conditions, evenIfChildrenGaveUp, evenAfterTimeout, true);
+    }
+
+    /// Whether [#onlyAfterLoss] was used. For runtimes.
+    ///
+    /// @return true if it was
+    public boolean retriesOnlyAfterLoss() {
+        return onlyAfterLoss;
     }
 
     /// The policy for failures that are not excepted.
@@ -166,9 +184,9 @@ public final class RetryRules {
 
     /// The classes of [#except(String...)]. For runtimes that store the rules.
     ///
-    /// @return their names
+    /// @return their names; that of `Throwable` after [#onlyAfterLoss]
     public List<String> exceptedClassNames() {
-        return excepted;
+        return onlyAfterLoss ? List.of(Throwable.class.getName()) : excepted;
     }
 
     /// Whether [#evenIfChildrenGaveUp] was used. For runtimes that store the rules.
@@ -192,6 +210,7 @@ public final class RetryRules {
                 + (excepted.isEmpty() ? "" : " except " + String.join(", ", excepted))
                 + (conditions.isEmpty() ? "" : " unless a condition holds")
                 + (evenIfChildrenGaveUp ? " even if children gave up" : "")
-                + (evenAfterTimeout ? " even after a timeout" : "");
+                + (evenAfterTimeout ? " even after a timeout" : "")
+                + (onlyAfterLoss ? " only after a loss" : "");
     }
 }

@@ -39,6 +39,40 @@ public record Shared<T>(String key) {
                 : SharedValues.find().get(task.runtime(), this);
     }
 
+    /// Builds an object from a value.
+    ///
+    /// @param <T> the type of the value
+    /// @param <D> the type of the object
+    /// @param <E> what it may throw
+    @FunctionalInterface
+    public interface Derivation<T, D, E extends Exception> {
+        /// Builds it.
+        ///
+        /// @param value the shared value
+        /// @return not null
+        /// @throws E if that fails
+        D build(T value) throws E;
+    }
+
+    /// Returns an object that each worker builds once from the value, such as a library's model from a shared file.
+    /// All its calls get the same object, so that must be thread safe. An `AutoCloseable` is closed when the worker
+    /// no longer has the value, and the calls that have got it have ended.
+    ///
+    /// @param type tells the objects of one value apart
+    /// @param derivation runs in the first call, while others wait. If it throws, the next call tries again
+    /// @param <D> the type of the object
+    /// @param <E> what the derivation may throw
+    /// @return the object
+    /// @throws E if the derivation does
+    /// @throws SharedValueException as for [#get]
+    /// @throws IllegalStateException if no distributed function runs on this thread
+    public <D, E extends Exception> D derive(Class<D> type, Derivation<? super T, ? extends D, E> derivation) throws E {
+        TaskContext task = TaskContext.current();
+        return task instanceof SharedValues.Source source
+                ? source.derive(this, type, derivation)
+                : SharedValues.find().derive(task.runtime(), this, type, derivation);
+    }
+
     /// Leaves out the key.
     @Override
     public String toString() {

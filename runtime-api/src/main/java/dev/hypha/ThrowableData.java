@@ -167,10 +167,10 @@ public record ThrowableData(
                 suppressed);
     }
 
-    /// The attempt of the call that it ended, taken from the frame of the hop.
+    /// The attempt in which it was thrown, by its last [hop][#withHop].
     ///
-    /// @return the number from 1, or 0 if there is no such frame
-    int attempt() {
+    /// @return from 1; 0 if it has no hop
+    public int attempt() {
         if (frames.isEmpty()) {
             return 0;
         }

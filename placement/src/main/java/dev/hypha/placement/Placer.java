@@ -165,6 +165,10 @@ public final class Placer {
     private static String unsatisfied(NodeInfo node, Selector term) {
         for (var requirement : term.requirements()) {
             if (!requirement.matches(node.labels())) {
+                if (requirement.key().equals(NodeLabels.INCARNATION)) {
+                    return "has restarted or was replaced, and the call names its earlier incarnation, whose memory is"
+                            + " lost";
+                }
                 return "does not satisfy '" + requirement + "': "
                         + (node.labels().containsKey(requirement.key())
                                 ? requirement.key() + " is " + node.labels().get(requirement.key())

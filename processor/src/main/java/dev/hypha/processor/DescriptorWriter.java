@@ -120,6 +120,12 @@ final class DescriptorWriter {
         if (function.signature().returnsFiles()) {
             options.add(".withFileResult()");
         }
+        if (function.signature().takesKept()) {
+            options.add(".withKeptArguments()");
+        }
+        if (function.signature().returnsKept()) {
+            options.add(".withKeptResult()");
+        }
         if (options.isEmpty() && process.isEmpty()) {
             return amounts.isEmpty() ? amounts : needs;
         }

@@ -1,5 +1,6 @@
 package dev.hypha.processor;
 
+import dev.hypha.annotations.OwnProcess;
 import dev.hypha.spi.FunctionOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,10 +120,12 @@ final class FunctionChecker {
         TypeWalk walk = new TypeWalk(rules, problems, method);
         List<Parameter> parameters = new ArrayList<>();
         boolean takesFiles = false;
+        boolean takesKept = false;
         for (VariableElement each : method.getParameters()) {
             parameters.add(new Parameter(each, each.asType()));
             walk.start(each.asType(), "parameter '" + each.getSimpleName() + "' of " + method.getSimpleName(), each);
             takesFiles |= walk.hasFiles();
+            takesKept |= walk.hasKept();
         }
         Result result = result(method.getReturnType());
         if (!result.none()) {
@@ -135,14 +138,38 @@ final class FunctionChecker {
                     "function " + method.getSimpleName() + " has a DataFile, and so waits for the disk; drop"
                             + " nonBlocking = true");
         }
+        boolean returnsKept = !result.none() && walk.hasKept();
+        if (takesKept || returnsKept) {
+            checkUseOfKept(method, declaration, problems);
+        }
         declaration
                 .checkpoint()
-                .ifPresent(type -> walk.start(type, "the checkpoint of " + method.getSimpleName(), method));
+                .ifPresent(type -> walk.startCheckpoint(type, "the checkpoint of " + method.getSimpleName(), method));
         String text = rules.text().signature(parameters, result);
         return walk.writable()
-                ? Optional.of(
-                        new Signature(parameters, result, text, walk.applicationTypes(), takesFiles, returnsFiles))
+                ? Optional.of(new Signature(
+                        parameters,
+                        result,
+                        text,
+                        walk.applicationTypes(),
+                        takesFiles,
+                        returnsFiles,
+                        takesKept,
+                        returnsKept))
                 : Optional.empty();
+    }
+
+    private static void checkUseOfKept(ExecutableElement method, Declaration declaration, CompileErrors problems) {
+        String start = "function " + method.getSimpleName() + " has a Kept or a bucket, ";
+        if (declaration.nonBlocking()) {
+            problems.report(method, start + "and so waits for the disk or the network; drop nonBlocking = true");
+        }
+        if (FunctionModel.ownerOf(method).getAnnotation(OwnProcess.class) != null) {
+            problems.report(
+                    method,
+                    start + "which a child process cannot reach; move it to a class without @OwnProcess, and call the"
+                            + " child from there");
+        }
     }
 
     /// The result of a method. If the method returns a stage, this is the type of the stage's value. `void` and

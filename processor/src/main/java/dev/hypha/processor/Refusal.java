@@ -20,7 +20,16 @@ record Refusal(String reason, String remedy) {
 
     static final Refusal MUTABLE_IN_SHARED = new Refusal(
             "it is within a Shared, so one call could change it for all calls of its node",
-            "use records, List, Set and Map, or share bytes as a file with Shared<MemorySegment>");
+            "use records, List, Set and Map, share bytes as a file with Shared<MemorySegment>, or keep it on the workers"
+                    + " as a Kept of a Pipeline");
+
+    static final Refusal HIDDEN_KEPT = new Refusal(
+            "its pipeline would not find it there",
+            "put it directly into the parameters or the result, or into a record, a List, an Optional or the values of"
+                    + " a Map");
+
+    static final Refusal FILE_IN_KEPT =
+            new Refusal("a file ends with its call, and a Kept or Buckets last longer", "keep its bytes or its path");
 
     /// The error message.
     ///

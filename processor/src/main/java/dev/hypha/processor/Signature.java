@@ -13,13 +13,17 @@ import javax.lang.model.element.TypeElement;
 /// @param applicationTypes the application's types in parameters and result, by their names on the wire
 /// @param takesFiles whether the arguments can contain a file
 /// @param returnsFiles whether the result can
+/// @param takesKept whether the arguments can name values that a pipeline keeps
+/// @param returnsKept whether the result can
 record Signature(
         List<Parameter> parameters,
         Result result,
         String text,
         Map<String, TypeElement> applicationTypes,
         boolean takesFiles,
-        boolean returnsFiles) {
+        boolean returnsFiles,
+        boolean takesKept,
+        boolean returnsKept) {
     Signature {
         parameters = List.copyOf(parameters);
         applicationTypes = Map.copyOf(applicationTypes);

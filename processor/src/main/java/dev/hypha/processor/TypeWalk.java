@@ -32,6 +32,11 @@ final class TypeWalk {
     private boolean writable = true;
     private boolean withinShared;
     private boolean hasFiles;
+    private boolean hasKept;
+    private boolean withinKept;
+
+    /// Whether a pipeline would not find a `Kept` at this place.
+    private boolean isHidden;
 
     /// Whether the walk has left the signature for a listed type, whose type arguments are not known.
     private boolean withinListed;
@@ -52,7 +57,25 @@ final class TypeWalk {
     void start(TypeMirror type, String site, Element where) {
         visited.clear();
         hasFiles = false;
+        hasKept = false;
         step(type, TypePath.at(site), where);
+    }
+
+    /// Checks the type of a checkpoint.
+    void startCheckpoint(TypeMirror type, String site, Element where) {
+        hiding(true, () -> start(type, site, where));
+    }
+
+    /// Whether the type of the last [#start] can contain a `Kept`, `Buckets` or a `Bucket`.
+    boolean hasKept() {
+        return hasKept;
+    }
+
+    private void hiding(boolean hides, Runnable walk) {
+        boolean before = isHidden;
+        isHidden |= hides;
+        walk.run();
+        isHidden = before;
     }
 
     /// Whether the type of the last [#start] can contain a file.
@@ -127,7 +150,7 @@ final class TypeWalk {
         } else if (withinShared) {
             refuse(Refusal.MUTABLE_IN_SHARED, type, path, where);
         } else {
-            step(type.getComponentType(), here.within("element"), where);
+            hiding(true, () -> step(type.getComponentType(), here.within("element"), where));
         }
     }
 
@@ -136,13 +159,17 @@ final class TypeWalk {
     }
 
     private void declared(DeclaredType type, TypePath path, Element where) {
-        if (!visited.add((withinShared ? "shared " : "") + type)) {
+        if (!visited.add(
+                (withinShared ? "shared " : "") + (withinKept ? "kept " : "") + (isHidden ? "hidden " : "") + type)) {
             return;
         }
         TypeElement element = (TypeElement) type.asElement();
         String name = element.getQualifiedName().toString();
         if (withinShared && isMutable(element, name)) {
             refuse(Refusal.MUTABLE_IN_SHARED, type, path, where);
+            return;
+        } else if (withinKept && name.equals(KnownTypes.DATA_FILE)) {
+            refuse(Refusal.FILE_IN_KEPT, type, path, where);
             return;
         } else if (KnownTypes.isValue(name)) {
             hasFiles |= name.equals(KnownTypes.DATA_FILE);
@@ -165,8 +192,10 @@ final class TypeWalk {
             refuse(Refusal.RAW, type, path, where);
         } else if (name.equals(KnownTypes.SHARED)) {
             shared(type.getTypeArguments().getFirst(), path.from(element.getSimpleName()), where);
+        } else if (KnownTypes.isKept(name)) {
+            kept(type, element, path, where);
         } else if (KnownTypes.isContainer(name)) {
-            container(type, path.from(element.getSimpleName()), where);
+            hiding(!KnownTypes.isSearched(name), () -> container(type, path.from(element.getSimpleName()), where));
         } else if (type.getTypeArguments().stream().anyMatch(each -> each.getKind() == TypeKind.WILDCARD)) {
             refuse(wildcard(), type, path, where);
         } else {
@@ -193,8 +222,22 @@ final class TypeWalk {
         }
         boolean before = withinShared;
         withinShared = true;
-        step(value, path.within("value"), where);
+        hiding(true, () -> step(value, path.within("value"), where));
         withinShared = before;
+    }
+
+    /// The reference is a record. Its value travels too, when another worker reads it.
+    private void kept(DeclaredType type, TypeElement element, TypePath path, Element where) {
+        if (isHidden) {
+            refuse(Refusal.HIDDEN_KEPT, type, path, where);
+            return;
+        }
+        hasKept = true;
+        admit(element, path, where);
+        withinKept = true;
+        TypePath value = path.from(element.getSimpleName()).within("value");
+        hiding(true, () -> step(type.getTypeArguments().getFirst(), value, where));
+        withinKept = false;
     }
 
     /// Whether the members of a type can be checked: it is a record, an enum, a sealed or a listed type.
@@ -240,7 +283,7 @@ final class TypeWalk {
     private void subtypes(TypeElement type, TypePath path, Element where) {
         for (TypeElement each : rules.listed().subtypesOf(type)) {
             if (rules.access().allows(each, function)) {
-                listed(each, path.as(each.getSimpleName()), where);
+                hiding(true, () -> listed(each, path.as(each.getSimpleName()), where));
             }
         }
     }
@@ -260,7 +303,7 @@ final class TypeWalk {
     private void container(DeclaredType type, TypePath path, Element where) {
         List<? extends TypeMirror> arguments = type.getTypeArguments();
         if (arguments.size() == 2) {
-            step(arguments.get(0), path.within("key"), where);
+            hiding(true, () -> step(arguments.get(0), path.within("key"), where));
             step(arguments.get(1), path.within("value"), where);
         } else {
             arguments.forEach(each -> step(each, path.within("element"), where));
@@ -276,10 +319,12 @@ final class TypeWalk {
         if (!isAbstract(element)) {
             @Nullable Element before = listedPackage;
             listedPackage = rules.listed().isInList(element) ? packageOf(element) : before;
-            rules.members().of(type).forEach((name, member) -> step(member, here.field(name), where));
+            hiding(
+                    element.getKind() != ElementKind.RECORD,
+                    () -> rules.members().of(type).forEach((name, member) -> step(member, here.field(name), where)));
             listedPackage = before;
         } else if (isOpen(element)) {
-            type.getTypeArguments().forEach(each -> step(each, here.within("element"), where));
+            hiding(true, () -> type.getTypeArguments().forEach(each -> step(each, here.within("element"), where)));
             subtypes(element, here, where);
         }
         if (isSealed(element)) {

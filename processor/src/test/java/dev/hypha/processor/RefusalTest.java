@@ -22,6 +22,21 @@ final class RefusalTest {
     /// Declarations, and the one error that each brings.
     private static final List<Arguments> REFUSALS = List.of(
             refusal(
+                    "@DistributedFunction static void f(java.util.Set<dev.hypha.pipeline.Kept<int[]>> parts) {}",
+                    "(its pipeline would not find it there)"),
+            refusal(
+                    "@DistributedFunction static void f(dev.hypha.pipeline.Kept<dev.hypha.pipeline.Kept<int[]>> part) {}",
+                    "(its pipeline would not find it there)"),
+            refusal(
+                    "@DistributedFunction static void f(dev.hypha.pipeline.Kept<List<dev.hypha.DataFile>> part) {}",
+                    "(a file ends with its call, and a Kept or Buckets last longer)"),
+            refusal(
+                    "@DistributedFunction static void f(dev.hypha.pipeline.Kept<Thread> part) {}",
+                    "Kept[value] is java.lang.Thread"),
+            refusal(
+                    "@DistributedFunction(nonBlocking = true) static void f(dev.hypha.pipeline.Kept<int[]> part) {}",
+                    "function f has a Kept or a bucket, and so waits for the disk or the network"),
+            refusal(
                     """
                     record Prices(Map<String, int[]> cents) {}
                     @DistributedFunction static int price(Prices own, dev.hypha.Shared<Prices> prices) { return 0; }

@@ -20,6 +20,21 @@ public abstract class SharedValues {
         /// @param <T> the type of the value
         /// @return the value
         <T> T get(Shared<T> shared);
+
+        /// Does what [Shared#derive] describes.
+        ///
+        /// @param shared the reference
+        /// @param type tells the objects of one value apart
+        /// @param derivation builds the object
+        /// @param <T> the type of the value
+        /// @param <D> the type of the object
+        /// @param <E> what the derivation may throw
+        /// @return the object
+        /// @throws E if the derivation does
+        default <T, D, E extends Exception> D derive(
+                Shared<T> shared, Class<D> type, Shared.Derivation<? super T, ? extends D, E> derivation) throws E {
+            throw new UnsupportedOperationException(getClass().getName() + " keeps no derived objects");
+        }
     }
 
     private static final class Found {
@@ -47,6 +62,26 @@ public abstract class SharedValues {
     /// @param <T> the type of the value
     /// @return the value
     public abstract <T> T get(DistributedRuntime runtime, Shared<T> shared);
+
+    /// Does what [Shared#derive] describes, on the node of a runtime.
+    ///
+    /// @param runtime the runtime of the running call
+    /// @param shared the reference
+    /// @param type tells the objects of one value apart
+    /// @param derivation builds the object
+    /// @param <T> the type of the value
+    /// @param <D> the type of the object
+    /// @param <E> what the derivation may throw
+    /// @return the object
+    /// @throws E if the derivation does
+    public <T, D, E extends Exception> D derive(
+            DistributedRuntime runtime,
+            Shared<T> shared,
+            Class<D> type,
+            Shared.Derivation<? super T, ? extends D, E> derivation)
+            throws E {
+        throw new UnsupportedOperationException(getClass().getName() + " keeps no derived objects");
+    }
 
     /// Names the bytes of a value. Unlike its key, this is the same each time that they are shared.
     ///

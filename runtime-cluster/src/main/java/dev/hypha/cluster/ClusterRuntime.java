@@ -9,6 +9,7 @@ import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
 import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
+import dev.hypha.NodeIncarnation;
 import dev.hypha.NodeInfo;
 import dev.hypha.Taint;
 import dev.hypha.TaskId;
@@ -157,6 +158,11 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
     @Override
     public List<NodeInfo> nodes() {
         return node.nodes();
+    }
+
+    @Override
+    public Optional<NodeIncarnation> incarnationOf(NodeId id) {
+        return node.incarnationOf(id);
     }
 
     @Override

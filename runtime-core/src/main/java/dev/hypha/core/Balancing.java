@@ -92,6 +92,9 @@ final class Balancing {
             health.warm.queued(inChild, idOf(link));
             spawned.extras().search().queued(System.nanoTime());
         }
+        if (spawned.call().localityWait().isPresent()) {
+            spawned.extras().search().queuedNear(System.nanoTime());
+        }
         synchronized (this) {
             balancer.queuedAt(idOf(link), isFull);
         }
@@ -303,6 +306,13 @@ final class Balancing {
                     && !move.call().known().search().isImpatient(now);
         }
 
+        private static boolean hasWaitedLongEnough(SpawnedCall<?> spawned) {
+            return spawned.call()
+                    .localityWait()
+                    .filter(time -> spawned.known().search().hasWaitedNear(time, System.nanoTime()))
+                    .isPresent();
+        }
+
         @Override
         public boolean mayMove(Balancer.Move<NodeId, SpawnedCall<?>> move) {
             SpawnedCall<?> spawned = move.call();
@@ -314,7 +324,9 @@ final class Balancing {
                     && mayTake(other, spawned)
                     && (move.fromFull() || !awaitsChild(move))
                     && !other.isFull(call.placement().rules().resources())
-                    && (present == null || Chooser.isAsNear(call.placement().strategy(), present.info(), other.info()))
+                    && (present == null
+                            || Chooser.isAsNear(call.placement().strategy(), present.info(), other.info())
+                            || hasWaitedLongEnough(spawned))
                     && (move.fromFull()
                             ? destinations.roomFor(spawned, move.from(), Balancing.this::isBusy) != null
                             : other.link == null || other.link.knows(Features.PROCESSORS));

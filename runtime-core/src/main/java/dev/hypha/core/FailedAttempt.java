@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.MissingChild;
+import dev.hypha.core.internal.bridge.MissingInput;
 import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.NodeSearch;
 import dev.hypha.core.internal.caller.RetryDecision;
@@ -186,7 +187,7 @@ record FailedAttempt(SpawnedCall<?> call, Failure failure, Object source, long s
 
     /// Notes where the attempt has failed, so that the next one, and other calls, prefer other nodes.
     private void blameNode() {
-        boolean isBroken = failure instanceof Failure.Threw
+        boolean isBroken = (failure instanceof Failure.Threw && !MissingInput.isCauseOf(failure))
                 || (failure instanceof Failure.Incompatible
                         && Abilities.Lack.of(failure) == null
                         && !failure.code().equals(UnitOffers.MISSING)

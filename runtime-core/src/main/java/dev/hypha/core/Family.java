@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.Cancellation;
+import dev.hypha.core.internal.bridge.OutcomeCheck;
 import dev.hypha.core.internal.callee.ProcessTrees;
 import dev.hypha.core.internal.channels.ChannelEnd;
 import dev.hypha.core.internal.code.Unit;
@@ -41,6 +42,7 @@ final class Family {
     private volatile @Nullable TaskLog log;
     private volatile @Nullable TaskLocks locks;
     private volatile @Nullable AttemptFiles files;
+    private volatile @Nullable OutcomeCheck outcomeCheck;
 
     /// The thread to which the call has handed its work, if it has.
     volatile @Nullable Supplier<Optional<Thread>> worker;
@@ -275,6 +277,19 @@ final class Family {
         }
         endings = Stream.concat(endings.stream(), Stream.of(action)).toList();
         return true;
+    }
+
+    /// Returns false if the call has ended.
+    synchronized boolean checkOutcome(OutcomeCheck check) {
+        if (!ended) {
+            outcomeCheck = check;
+        }
+        return !ended;
+    }
+
+    @Nullable
+    OutcomeCheck outcomeCheck() {
+        return outcomeCheck;
     }
 
     private void runEndings() {

@@ -4,6 +4,7 @@ import dev.hypha.CallFailedException;
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.bridge.CrowdedHeap;
+import dev.hypha.core.internal.bridge.OutcomeCheck;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.FunctionFrames;
@@ -165,7 +166,7 @@ final class Invocation {
         @Nullable ClassLoader before = current.getContextClassLoader();
         current.setContextClassLoader(call.unit.classes());
         try {
-            return ScopedValue.where(TaskBinding.CURRENT, call).call(() -> invoke(call));
+            return ScopedValue.where(TaskBinding.CURRENT, call).call(() -> checked(call, invoke(call)));
         } finally {
             current.setContextClassLoader(before); // an event loop runs many calls
         }
@@ -185,6 +186,19 @@ final class Invocation {
             if (!call.isInline()) {
                 boolean unusedFlag = Thread.interrupted(); // a late interrupt must not affect later code
             }
+        }
+    }
+
+    private static @Nullable Object checked(Execution call, @Nullable Object returned) {
+        @Nullable Family members = call.familyOrNull();
+        @Nullable OutcomeCheck check = members == null ? null : members.outcomeCheck();
+        try {
+            if (check != null) {
+                check.check(isResult(returned) ? returned : null);
+            }
+            return returned;
+        } catch (RuntimeException | Error e) {
+            return new Thrown(e);
         }
     }
 

@@ -32,6 +32,7 @@ final class LibraryBridge implements NodeBridge {
     private final NodeParts parts;
     private volatile List<NodeBridge> group = List.of(this);
     private volatile boolean isPartialMesh;
+    private volatile boolean checksValues;
 
     LibraryBridge(NodeParts parts) {
         this.parts = parts;
@@ -174,6 +175,16 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public boolean isPartialMesh() {
         return isPartialMesh;
+    }
+
+    @Override
+    public void checkValues() {
+        checksValues = true;
+    }
+
+    @Override
+    public boolean checksValues() {
+        return checksValues;
     }
 
     @Override

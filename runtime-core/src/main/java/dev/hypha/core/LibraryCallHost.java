@@ -6,6 +6,7 @@ import dev.hypha.Placement;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.bridge.CodeHashes;
+import dev.hypha.core.internal.bridge.OutcomeCheck;
 import dev.hypha.core.internal.bridge.RelayedCall;
 import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.caller.RetryDecision;
@@ -110,7 +111,10 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public boolean admits(Placement placement) {
-        return Placer.admits(node.self(), placement.rules());
+        boolean mayNameIncarnation = placement.rules().node().isPresent();
+        return Placer.admits(
+                mayNameIncarnation ? NodeAmounts.withIncarnation(node.self(), node.hello()) : node.self(),
+                placement.rules());
     }
 
     @Override
@@ -160,6 +164,12 @@ final class LibraryCallHost implements CallHost {
     public boolean whenCallEnds(Runnable action) {
         @Nullable Execution running = Execution.currentOrNull();
         return running != null && running.family().atEnd(action);
+    }
+
+    @Override
+    public boolean checkOutcome(OutcomeCheck check) {
+        @Nullable Execution running = Execution.currentOrNull();
+        return running != null && running.family().checkOutcome(check);
     }
 
     @Override

@@ -7,7 +7,9 @@ import dev.hypha.Explanation;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
 import dev.hypha.NodeId;
+import dev.hypha.NodeIncarnation;
 import dev.hypha.NodeInfo;
+import dev.hypha.NodeLabels;
 import dev.hypha.Taint;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.caller.ClosureCallers;
@@ -38,6 +40,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -45,6 +48,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One node: a runtime that spawns calls, and runs the calls of other nodes.
@@ -357,6 +361,16 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     public List<NodeInfo> nodes() {
         base.awaitPeers(true);
         return parts.peers().nodes();
+    }
+
+    @Override
+    public Optional<NodeIncarnation> incarnationOf(NodeId id) {
+        base.awaitPeers(true);
+        return parts.peers().nodesWithAmounts().stream()
+                .filter(each -> each.id().equals(id) && each.state() != NodeInfo.State.CONNECTING)
+                .flatMap(each -> Stream.ofNullable(each.labels().get(NodeLabels.INCARNATION)))
+                .map(number -> new NodeIncarnation(id, Long.parseLong(number)))
+                .findFirst();
     }
 
     // ---- running

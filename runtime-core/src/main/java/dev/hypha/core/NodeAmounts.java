@@ -7,6 +7,7 @@ import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.Launcher;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.transport.Hello;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The processors and the memory that a node has for calls. They travel as labels, so that callers know them from the
 /// handshake on. Only placement sees these labels, because programs rely on finding just those that they have set.
+/// The same holds for the label of its incarnation.
 final class NodeAmounts {
     /// The JVM takes both from the limits of its container. A quarter of the heap is left to the node itself, to
     /// calls that declare nothing, and to the garbage collector.
@@ -62,6 +64,7 @@ final class NodeAmounts {
     static Map<String, String> hiddenIn(Map<String, String> labels) {
         Map<String, String> shown = new HashMap<>(labels);
         LABELS.forEach(shown::remove);
+        shown.remove(NodeLabels.INCARNATION);
         return Map.copyOf(shown);
     }
 
@@ -72,11 +75,18 @@ final class NodeAmounts {
 
     /// This node as placement sees it.
     ///
-    /// @param advertised the labels that it sends to other nodes
-    static NodeInfo shownIn(NodeInfo self, Map<String, String> advertised) {
+    /// @param advertised what it sends to other nodes
+    static NodeInfo shownIn(NodeInfo self, Hello advertised) {
         Map<String, String> all = new HashMap<>(self.labels());
-        LABELS.forEach(key -> all.computeIfAbsent(key, advertised::get));
-        return withLabels(self, all);
+        LABELS.forEach(key -> all.computeIfAbsent(key, advertised.labels()::get));
+        return withIncarnation(withLabels(self, all), advertised);
+    }
+
+    /// Each node adds this label itself, so that nodes of all releases have it.
+    static NodeInfo withIncarnation(NodeInfo node, Hello hello) {
+        Map<String, String> all = new HashMap<>(node.labels());
+        all.put(NodeLabels.INCARNATION, Long.toString(hello.incarnation()));
+        return withLabels(node, all);
     }
 
     private static NodeInfo withLabels(NodeInfo node, Map<String, String> labels) {

@@ -5,6 +5,8 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.Explanation;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
+import dev.hypha.NodeId;
+import dev.hypha.NodeIncarnation;
 import dev.hypha.NodeInfo;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.caller.Handle;
@@ -14,6 +16,7 @@ import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.security.Identity;
 import dev.hypha.security.internal.rights.Owner;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +90,11 @@ final class OwnersRuntime implements DistributedRuntime, NodeServices.Owner {
     @Override
     public List<NodeInfo> nodes() {
         return node.nodes();
+    }
+
+    @Override
+    public Optional<NodeIncarnation> incarnationOf(NodeId id) {
+        return node.incarnationOf(id);
     }
 
     @Override

@@ -331,7 +331,9 @@ final class Peer implements AutoCloseable {
                 ? facts.labels()
                 : LabelProof.join(
                         facts.labels(), node.proof().of(connected.connection().peer()));
-        return new NodeInfo(hello.node(), labels, facts.taints(), hello.runsCalls(), false, state);
+        return NodeAmounts.withIncarnation(
+                new NodeInfo(hello.node(), labels, facts.taints(), hello.runsCalls(), false, state),
+                connected == null ? hello : connected.connection().peer().hello());
     }
 
     /// The functions that the node can run, according to its connection, or to the last one.

@@ -172,7 +172,7 @@ public final class Peers {
 
     List<NodeInfo> nodesWithAmounts() {
         return Stream.concat(
-                        Stream.of(NodeAmounts.shownIn(node.self(), node.hello().labels())),
+                        Stream.of(NodeAmounts.shownIn(node.self(), node.hello())),
                         routing.destinations().all().stream()
                                 .map(Destination::info)
                                 .filter(info -> !info.local()))
@@ -194,7 +194,7 @@ public final class Peers {
                 .forEach(each -> best.merge(each.info().id(), each, Destination::better));
         List<Destination> all = new ArrayList<>(best.values());
         all.add(new Destination(
-                NodeAmounts.shownIn(node.selfAsCandidate(), node.hello().labels()),
+                NodeAmounts.shownIn(node.selfAsCandidate(), node.hello()),
                 null,
                 false,
                 node.functions().abilities(),

@@ -103,7 +103,7 @@ final class PlacementReasons {
                 unbound,
                 (without.isEmpty() ? "" : ", and " + names(without) + " not even the function")
                         + "; start a node with builder.bind(" + type.getSimpleName()
-                        + ".class, object), or by a NodeSetup");
+                        + ".class, object), or by a NodeSetup that the file " + SetupFinder.LIST + " names");
     }
 
     private Failure failure(Abilities.Lack lack, List<NodeId> nodes, String remedy) {

@@ -7,6 +7,7 @@ import dev.hypha.Explanation;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
 import dev.hypha.NodeId;
+import dev.hypha.NodeIncarnation;
 import dev.hypha.NodeInfo;
 import dev.hypha.Taint;
 import dev.hypha.TaskId;
@@ -178,6 +179,11 @@ public final class LocalRuntime implements DistributedRuntime, NodeServices.Owne
     @Override
     public List<NodeInfo> nodes() {
         return first.nodes();
+    }
+
+    @Override
+    public Optional<NodeIncarnation> incarnationOf(NodeId id) {
+        return first.incarnationOf(id);
     }
 
     @Override

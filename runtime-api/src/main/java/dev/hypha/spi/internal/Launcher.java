@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// `hypha run`, as the runtime sees it from inside the program that it has started. Thread safe.
 public abstract class Launcher {
@@ -21,6 +24,8 @@ public abstract class Launcher {
 
     private static volatile Optional<Launcher> current = Optional.empty();
 
+    private final Set<Supplier<Set<NodeId>>> keepers = ConcurrentHashMap.newKeySet();
+
     /// For the one subclass.
     protected Launcher() {}
 
@@ -32,6 +37,20 @@ public abstract class Launcher {
     /// Sets the launcher of this JVM.
     public static void install(Launcher launcher) {
         current = Optional.of(launcher);
+    }
+
+    /// Keeps some workers from being given back while they are idle.
+    ///
+    /// @param workers is asked on any thread
+    /// @return ends that
+    public final Runnable keep(Supplier<Set<NodeId>> workers) {
+        keepers.add(workers);
+        return () -> keepers.remove(workers);
+    }
+
+    /// Those that [#keep] names at present.
+    public final Set<NodeId> keptWorkers() {
+        return keepers.stream().flatMap(each -> each.get().stream()).collect(Collectors.toSet());
     }
 
     /// Starts a client of the workers that have the program's code.

@@ -8,6 +8,8 @@ import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.report.Messages;
 import java.io.File;
 import java.io.IOException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.fory.platform.internal._JDKAccess;
@@ -37,6 +39,26 @@ record ProgramJvm(Messages messages) {
         } catch (Throwable e) {
             messages.say("this Java keeps the program off the system class path (" + e
                     + "), so logback.xml and ClassLoader.getSystemResource find nothing; use Java 25");
+        }
+    }
+
+    /// Lets a loader find the services of the JDK's tools, such as those of JShell. They belong to the system class
+    /// loader, which is not among its parents.
+    void showToolsTo(ClassLoader program) {
+        try {
+            Class<?> catalogs = Class.forName("jdk.internal.module.ServicesCatalog");
+            MethodHandles.Lookup access = _JDKAccess._trustedLookup(catalogs);
+            Object catalog = access.findStatic(catalogs, "getServicesCatalog", methodType(catalogs, ClassLoader.class))
+                    .invoke(program);
+            MethodHandle register = access.findVirtual(catalogs, "register", methodType(void.class, Module.class));
+            for (Module each : ModuleLayer.boot().modules()) {
+                if (ClassLoader.getSystemClassLoader().equals(each.getClassLoader())) {
+                    register.invoke(catalog, each);
+                }
+            }
+        } catch (Throwable e) {
+            messages.say("this Java hides the services of its tools from the program (" + e
+                    + "), so JShell does not start; use Java 25");
         }
     }
 

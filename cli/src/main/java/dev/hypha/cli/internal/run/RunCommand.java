@@ -153,6 +153,7 @@ final class RunCommand extends Subcommand {
     private JvmOptions enter(Program program, Messages messages) throws IOException {
         ProgramJvm jvm = new ProgramJvm(messages);
         jvm.appendToClassPath(program);
+        jvm.showToolsTo(program.classes());
         List<String> added = new ArrayList<>();
         for (ModuleAccess each : ModuleAccess.of(program.jars().getFirst())) {
             jvm.grant(each);

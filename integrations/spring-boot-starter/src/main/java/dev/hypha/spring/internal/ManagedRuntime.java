@@ -5,6 +5,8 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.Explanation;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
+import dev.hypha.NodeId;
+import dev.hypha.NodeIncarnation;
 import dev.hypha.NodeInfo;
 import dev.hypha.TaskId;
 import dev.hypha.cluster.ClusterRuntime;
@@ -219,6 +221,11 @@ public final class ManagedRuntime implements HyphaRuntime, SmartLifecycle, NodeS
     @Override
     public List<NodeInfo> nodes() {
         return started().nodes();
+    }
+
+    @Override
+    public Optional<NodeIncarnation> incarnationOf(NodeId id) {
+        return started().incarnationOf(id);
     }
 
     @Override

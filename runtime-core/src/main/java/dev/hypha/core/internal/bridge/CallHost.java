@@ -75,6 +75,11 @@ public interface CallHost {
     /// @return false if there is no such call, or it has this action already
     boolean whenCallEnds(Runnable action);
 
+    /// Sets the one check of the call that this thread executes.
+    ///
+    /// @return false if there is no such call, or its function has returned
+    boolean checkOutcome(OutcomeCheck check);
+
     /// The span in which this thread works, if the node records traces.
     Optional<TraceContext> currentTrace();
 

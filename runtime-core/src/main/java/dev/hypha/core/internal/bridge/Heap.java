@@ -15,7 +15,14 @@ public final class Heap {
 
     private static final List<MemoryPoolMXBean> YOUNG = pools(false);
 
+    private static final long QUICK_BYTES_MAX = 512 << 20;
+
     private Heap() {}
+
+    /// Whether a full collection would be a short pause.
+    public static boolean isQuickToCollect() {
+        return oldBytes() <= QUICK_BYTES_MAX;
+    }
 
     private static List<MemoryPoolMXBean> pools(boolean withThreshold) {
         return ManagementFactory.getMemoryPoolMXBeans().stream()

@@ -121,6 +121,12 @@ public interface NodeBridge {
     /// Whether workers may be unable to reach each other, while clients reach all of them.
     boolean isPartialMesh();
 
+    /// Makes libraries check the rules for values that are too slow to check outside of tests.
+    void checkValues();
+
+    /// Whether [#checkValues] was called.
+    boolean checksValues();
+
     /// Sets what the node passes before it uses other nodes.
     void peerGate(Optional<PeerGate> gate);
 

@@ -27,6 +27,9 @@ public final class NodeSearch {
     private volatile long queuedNanos;
     private volatile int impatientMoves;
 
+    /// When a call with a locality wait was last queued.
+    private volatile long nearSinceNanos;
+
     /// Null until the call has to wait for a node.
     private @Nullable Timeout timeout;
 
@@ -97,6 +100,15 @@ public final class NodeSearch {
     /// Whether it has waited there for its [patience][WarmNodes#patienceNanos].
     public boolean isImpatient(long now) {
         return now - queuedNanos >= WarmNodes.patienceNanos(impatientMoves);
+    }
+
+    /// Records that a call with a locality wait begins to wait at a node.
+    public void queuedNear(long now) {
+        nearSinceNanos = now;
+    }
+
+    public boolean hasWaitedNear(Duration time, long now) {
+        return Duration.ofNanos(now - nearSinceNanos).compareTo(time) >= 0;
     }
 
     /// Returns the node of [#directTo], if any, and forgets it.

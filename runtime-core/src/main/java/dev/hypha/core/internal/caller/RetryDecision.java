@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.RetryRules;
 import dev.hypha.core.internal.bridge.CrowdedHeap;
+import dev.hypha.core.internal.bridge.MissingInput;
 import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.code.UnitOffers;
 
@@ -52,6 +53,8 @@ public enum RetryDecision {
             when attempt.repeatable
                     && CrowdedHeap.isMarked(failure)
                     && attempt.rules.whyNotAgain(failure).isEmpty() -> GOES_ON;
+            case Failure.Threw _
+            when attempt.rules.retriesOnlyAfterLoss() || MissingInput.isCauseOf(failure) -> OUTCOME;
             case Failure.Moved _ when attempt.repeatable -> GOES_ON;
             case Failure.Lost _ when attempt.repeatable && attempt.lostNodes >= LOST_NODES_MAX -> POISONED;
             case Failure.Lost _, Failure.Threw _, Failure.Evicted _

@@ -7,11 +7,9 @@ import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
-import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
+import dev.hypha.spi.internal.Records;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param leaves writes all that is not a record, an array of objects, or a container of the JDK
 /// @param isUnordered tells the sets and maps whose order does not count
-record CanonicalValues(ValueCodec leaves, Predicate<Object> isUnordered) implements ValueCodec {
+public record CanonicalValues(ValueCodec leaves, Predicate<Object> isUnordered) implements ValueCodec {
     private static final int FIRST_BYTES = 128;
 
     /// With their views. The order of an enum's set or map follows from its elements.
@@ -106,13 +104,7 @@ record CanonicalValues(ValueCodec leaves, Predicate<Object> isUnordered) impleme
     private void writeRecord(Record record, WireWriter out) {
         int begin = out.buffer().position();
         try {
-            List<@Nullable Object> components = new ArrayList<>();
-            for (RecordComponent each : record.getClass().getRecordComponents()) {
-                Field field = record.getClass().getDeclaredField(each.getName());
-                var _ = field.trySetAccessible();
-                components.add(field.get(record));
-            }
-            writeInOrder(record.getClass().getName(), components, out);
+            writeInOrder(record.getClass().getName(), Arrays.asList(Records.values(record)), out);
         } catch (ReflectiveOperationException | WireException e) {
             // Its module is closed, or only its own WireCodec can write its components.
             out.buffer().position(begin);

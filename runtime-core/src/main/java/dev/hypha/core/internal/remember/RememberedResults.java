@@ -125,6 +125,10 @@ public final class RememberedResults {
                             + " that remembers may run a call twice; declare it with @DistributedFunction(idempotent = true),"
                             + " or spawn it in another scope");
         }
+        if (call.function().declaredOptions().hasKeptValues()) {
+            warnOnce("kept", "they take or return a Kept or buckets, which end with their pipeline");
+            return Optional.empty();
+        }
         ArgumentFiles files = new ArgumentFiles(digests);
         try {
             CallKey key = withFiles(call, files, () -> CallKey.of(call, codecs.apply(call)));

@@ -112,6 +112,7 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
 
     private void launch(String name, ClusterRuntimeBuilder builder) {
         ClusterRuntime started = builder.start();
+        NodeBridge.of(started).checkValues();
         runtimes.put(name, started);
         additions.forEach(each -> each.accept(started));
     }

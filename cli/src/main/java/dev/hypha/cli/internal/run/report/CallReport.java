@@ -6,11 +6,13 @@ import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.core.FunctionInfo;
+import dev.hypha.core.internal.bridge.MissingInput;
 import dev.hypha.spi.CallListener;
 import dev.hypha.spi.OutcomeKind;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.spi.internal.CallName;
 import dev.hypha.spi.internal.TimedCall;
 import java.io.BufferedWriter;
 import java.io.FileOutputStream;
@@ -107,7 +109,7 @@ public final class CallReport implements RuntimeListener, AutoCloseable {
                 row.failure = failure;
                 synchronized (running) {
                     if (running.remove(row)) {
-                        end(row, kind.label());
+                        end(row, failure.filter(MissingInput::isCauseOf).isPresent() ? "repeated" : kind.label());
                     }
                 }
             }

@@ -8,6 +8,7 @@ import dev.hypha.core.FunctionInfo;
 import dev.hypha.spi.CallListener;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.spi.internal.CallName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,10 +6,12 @@ import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.core.FunctionInfo;
+import dev.hypha.core.internal.bridge.MissingInput;
 import dev.hypha.spi.CallListener;
 import dev.hypha.spi.OutcomeKind;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.TraceContext;
+import dev.hypha.spi.internal.CallName;
 import dev.hypha.spi.internal.TimedCall;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,6 +74,11 @@ public final class Summary implements RuntimeListener {
 
             @Override
             public void ended(OutcomeKind kind, Optional<Failure> failure) {
+                if (failure.filter(MissingInput::isCauseOf).isPresent()) { // its pipeline spawns it again
+                    spawned.decrement();
+                    retries.increment();
+                    return;
+                }
                 count(kind, worker.filter(_ -> failure.map(Failure::mayHaveRun).orElse(true)));
                 // A call of a scope that speculates is not timed: it has the remedy already.
                 if (failure.isEmpty() && worker.isPresent() && handle instanceof TimedCall timed) {

@@ -8,12 +8,14 @@ import dev.hypha.core.FunctionLoad;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.Durations;
+import dev.hypha.spi.internal.Launcher;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Keeps the workers of a scheduler that a run needs: all of them, or with `--idle-timeout` those that have calls, and
 /// as many more as calls wait. Each [Supervisor] that is not resting then asks for its machine until it has one.
@@ -51,9 +53,10 @@ final class SchedulerLoop implements AutoCloseable {
         scheduler.keep(supervisors.size() - in(Supervisor.State.RESTING).size());
         Optional<ClusterRuntime> client = clients.anyWithWorkers();
         if (demand.isPresent() && client.isPresent() && ++periods % PERIODS_PER_LOOK == 0) {
+            Set<NodeId> holders = Launcher.current().map(Launcher::keptWorkers).orElse(Set.of());
             List<String> kept = supervisors.stream()
                     .map(Supervisor::name)
-                    .filter(plan.traits()::singlesOut)
+                    .filter(name -> plan.traits().singlesOut(name) || holders.contains(new NodeId(name)))
                     .toList();
             follow(demand.get().look(loads(client.get()), clients.callsWithoutWorker(), kept, System.nanoTime()));
         }

@@ -80,6 +80,11 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
         if (function.declaredOptions().hasFiles()) { // a result would be refused only after its function has run
             throw new WireException(DataFiles.refusalOfLasting("a durable call"));
         }
+        if (function.declaredOptions().hasKeptValues()) {
+            throw new WireException(
+                    "HYP-PIPE-005 a durable call cannot take or return a Kept or Buckets, which end with"
+                            + " their pipeline; open the pipeline within the durable function");
+        }
         WireWriter out = new WireWriter(values.forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
         ScopedValue.where(SharedValues.STORING, true)
                 .run(() -> ((FunctionDescriptor<Object, ?>) function).writeArguments(arguments, out));

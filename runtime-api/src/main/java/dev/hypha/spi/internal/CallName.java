@@ -1,8 +1,7 @@
-package dev.hypha.cli.internal.run.report;
+package dev.hypha.spi.internal;
 
 import dev.hypha.Call;
 import dev.hypha.DataFile;
-import dev.hypha.spi.internal.CallArguments;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.temporal.Temporal;
@@ -12,14 +11,14 @@ import java.util.Optional;
 
 /// What tells the user which input a call had: its name, or else those of its arguments that are numbers, dates,
 /// constants of enums, or names of files. Other texts may be passwords.
-final class CallName {
+public final class CallName {
     private static final int PATH_CHARS_MAX = 500;
 
     private final Optional<String> given;
     private final Map<String, Object> arguments = new LinkedHashMap<>();
 
     /// Keeps no large argument, and does not block.
-    CallName(Call<?> call) {
+    public CallName(Call<?> call) {
         given = call.name();
         if (given.isEmpty()) {
             CallArguments.of(call).forEach((name, value) -> {
@@ -41,7 +40,7 @@ final class CallName {
     }
 
     /// Such as `file=photos/a.jpg width=200`. It asks the file system.
-    Optional<String> text() {
+    public Optional<String> text() {
         return given.or(() -> arguments.entrySet().stream()
                 .filter(each -> !(each.getValue() instanceof String text) || new File(text).exists())
                 .map(each -> each.getKey() + "=" + each.getValue())
