@@ -611,8 +611,8 @@
                 <packages>dev.hypha.processes</packages>
               </group>
               <group>
-                <title>Shared values</title>
-                <packages>dev.hypha.blobs</packages>
+                <title>Shared values and pipelines</title>
+                <packages>dev.hypha.blobs:dev.hypha.pipeline</packages>
               </group>
               <group>
                 <title>Ledgers</title>

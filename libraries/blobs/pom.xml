@@ -13,7 +13,7 @@
 
   <artifactId>blobs</artifactId>
   <name>Hypha :: blobs</name>
-  <description>Files as arguments and results, and large values that each node receives only once</description>
+  <description>Files as arguments and results, large values that each node receives only once, and pipelines</description>
 
   <dependencies>
     <dependency>

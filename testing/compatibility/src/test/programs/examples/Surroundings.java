@@ -11,6 +11,10 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.TaskCheckpoints;
 import dev.hypha.discovery.Discovery;
 import dev.hypha.local.LocalTransport;
+import dev.hypha.pipeline.Bucket;
+import dev.hypha.pipeline.Buckets;
+import dev.hypha.pipeline.Kept;
+import dev.hypha.pipeline.Pipeline;
 import dev.hypha.security.tls.CredentialPaths;
 import dev.hypha.testkit.ClusterFixture;
 import dev.hypha.testkit.FixtureSpec;
@@ -60,6 +64,16 @@ abstract class Surroundings {
     Geocoder geocoder;
     JoinScope<Bill> scope;
     Call<Long> call;
+    dev.hypha.NodeId node;
+    Pipeline pipeline;
+    List<DataFile> videos;
+    List<DataFile> logs;
+    Path converted;
+    double[] gradient;
+
+    static double[] parse(Path file) throws IOException {
+        return new double[0];
+    }
 
     abstract void merge(Map<String, Long> counts);
 
@@ -198,4 +212,41 @@ final class LocalFixture {
     static ClusterFixture start(FixtureSpec spec, LocalTransport transport) {
         throw new UnsupportedOperationException();
     }
+}
+
+final class Samples {
+    @DistributedFunction(idempotent = true)
+    static Kept<double[]> load(String file) {
+        return Kept.of(new double[0]);
+    }
+
+    @DistributedFunction(idempotent = true)
+    static double sum(Kept<double[]> numbers) {
+        return 0;
+    }
+}
+
+final class Logs {
+    @DistributedFunction(idempotent = true)
+    static Buckets<String> split(DataFile log) {
+        return new Buckets<>("");
+    }
+
+    @DistributedFunction(idempotent = true)
+    static long distinct(Bucket<String> lines) {
+        return 0;
+    }
+}
+
+final class Weights {
+    @DistributedFunction
+    static void update(double[] gradient) {}
+}
+
+interface Model {
+    static Model load(java.lang.foreign.MemorySegment weights) throws IOException {
+        return input -> input;
+    }
+
+    long predict(long input);
 }

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,6 +86,11 @@ class UsedChildrenTest {
         @DistributedFunction
         static long header(Shared<MemorySegment> file) {
             return Parser.pid() + file.get().get(ValueLayout.JAVA_BYTE, 0);
+        }
+
+        @DistributedFunction
+        static int countIn(Shared<Integer> first) {
+            return first.derive(AtomicInteger.class, AtomicInteger::new).incrementAndGet();
         }
     }
 
@@ -162,6 +168,16 @@ class UsedChildrenTest {
                 assertHas(Files.readString(maps), "hypha-blobs-");
             }
             Await.until(() -> !Files.readString(maps).contains("hypha-blobs-"));
+        }
+    }
+
+    @Test
+    void aChildKeepsWhatItHasDerivedFromASharedValue() throws Exception {
+        try (Nodes nodes = Nodes.start(folder);
+                var first = Sharing.of(nodes.client()).put(10)) {
+            Call<Integer> count = UsedChildrenTest_PhotosCalls.countIn(first.ref());
+
+            assertEquals(List.of(11, 12), List.of(nodes.run(count), nodes.run(count)));
         }
     }
 

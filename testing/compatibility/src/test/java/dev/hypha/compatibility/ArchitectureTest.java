@@ -61,7 +61,10 @@ class ArchitectureTest {
             core.internal.frames: processes
             core.internal.support.TimeLimit: processes
             blobs.internal.ValueFiles: processes
+            blobs.internal.DerivedObjects: processes
             blobs.internal.transfer.Workers: processes
+            # Keys of buckets are equal by the rule for the arguments of remembered calls.
+            core.internal.remember.CanonicalValues: blobs
             # A run warns of what functions read, with the analysis that remembered results have.
             core.internal.reach: cli
             # Operators see the children, and programs do not.

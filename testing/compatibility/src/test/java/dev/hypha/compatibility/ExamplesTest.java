@@ -57,6 +57,7 @@ class ExamplesTest {
                                     "dev.hypha.observability",
                                     "dev.hypha.observability.micrometer",
                                     "dev.hypha.observability.prometheus",
+                                    "dev.hypha.pipeline",
                                     "dev.hypha.processes",
                                     "dev.hypha.rollout",
                                     "dev.hypha.rollout.spi",

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// nodes and a `folder`.
 @Tag("large")
 class LessonsTest {
-    static final List<String> PAGES = List.of("docs/calls.md", "docs/channels.md", "docs/choosing.md");
+    static final List<String> PAGES =
+            List.of("docs/calls.md", "docs/channels.md", "docs/choosing.md", "docs/pipelines.md");
 
     private static final Pattern BLOCKS = Pattern.compile("(?s)```java\n(.*?)```\n(?:\n```text\n(.*?)```)?");
     private static final Pattern TYPE = Pattern.compile("(?ms)^(?:public )?((?:class|record) .*?^}\n)");
@@ -40,6 +41,7 @@ class LessonsTest {
             import dev.hypha.annotations.*;
             import dev.hypha.durable.*;
             import dev.hypha.local.LocalRuntime;
+            import dev.hypha.pipeline.*;
             import dev.hypha.spi.NodeSetup;
             import module java.base;
             class IO {

@@ -1,5 +1,6 @@
 package dev.hypha.blobs.internal;
 
+import dev.hypha.blobs.internal.kept.PipelineFunctions;
 import dev.hypha.spi.internal.DeclaredFunction;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
@@ -30,8 +31,21 @@ public final class BlobsLibrary implements Library {
             Kind.SIZE,
             "",
             "How much the files in the arguments of calls may take on this node; by default half of the free disk.");
+    static final DeclaredKey PIPELINE_HEAP_BYTES = new DeclaredKey(
+            "blobs.pipeline-heap-bytes",
+            Kind.SIZE,
+            "",
+            "How much heap the kept values of pipelines may take before they go to files; by default half of it.");
+    static final DeclaredKey PIPELINE_DISK_BYTES = new DeclaredKey(
+            "blobs.pipeline-disk-bytes",
+            Kind.SIZE,
+            "",
+            "How much the buckets and kept values of pipelines may take on this node; by default the free disk.");
     static final DeclaredKey GRACE = new DeclaredKey(
-            "blobs.grace", Kind.DURATION, "10m", "How long the values that this node shares outlive it.");
+            "blobs.grace",
+            Kind.DURATION,
+            "10m",
+            "How long the values that this node shares outlive it, and those that it keeps for a pipeline outlive that.");
 
     static final DeclaredMetric STORED =
             DeclaredMetric.gauge("hypha.blobs.stored", "By", "What shared values take on the disk of this node.");
@@ -45,6 +59,12 @@ public final class BlobsLibrary implements Library {
             "hypha.blobs.damaged", "{value}", "Copies on this node whose bytes had changed, and that it has dropped.");
     static final DeclaredMetric FILES_RECEIVED = DeclaredMetric.counter(
             "hypha.blobs.files.received", "By", "Bytes of files in arguments and results that this node has received.");
+    static final DeclaredMetric PIPELINE_HEAP = DeclaredMetric.gauge(
+            "hypha.blobs.pipeline.heap", "By", "An estimate of the heap that the kept values of pipelines take.");
+    static final DeclaredMetric PIPELINE_DISK = DeclaredMetric.gauge(
+            "hypha.blobs.pipeline.disk", "By", "What buckets and kept values take on the disk of this node.");
+    static final DeclaredMetric PIPELINE_RECEIVED = DeclaredMetric.counter(
+            "hypha.blobs.pipeline.received", "By", "Bytes of buckets and kept values that this node has fetched.");
 
     /// For [java.util.ServiceLoader].
     public BlobsLibrary() {}
@@ -56,13 +76,13 @@ public final class BlobsLibrary implements Library {
 
     @Override
     public List<DeclaredKey> keys() {
-        return List.of(FOLDER, DISK_BYTES, CLIENT_BYTES, FILE_BYTES, GRACE);
+        return List.of(FOLDER, DISK_BYTES, CLIENT_BYTES, FILE_BYTES, PIPELINE_HEAP_BYTES, PIPELINE_DISK_BYTES, GRACE);
     }
 
     @Override
     public Map<String, String> check(Section section) {
         Map<String, String> values = section.values();
-        Stream.of(DISK_BYTES, CLIENT_BYTES, FILE_BYTES)
+        Stream.of(DISK_BYTES, CLIENT_BYTES, FILE_BYTES, PIPELINE_HEAP_BYTES, PIPELINE_DISK_BYTES)
                 .filter(key -> Long.parseLong(values.getOrDefault(key.text(), "0")) < 0)
                 .forEach(key -> section.refuseValue(key, "at least 0"));
         Duration grace = Duration.parse(values.get(GRACE.text()));
@@ -74,13 +94,24 @@ public final class BlobsLibrary implements Library {
 
     @Override
     public List<DeclaredMetric> metrics() {
-        return List.of(STORED, COPIES, RECEIVED, LOADS, DAMAGED, FILES_RECEIVED);
+        return List.of(
+                STORED,
+                COPIES,
+                RECEIVED,
+                LOADS,
+                DAMAGED,
+                FILES_RECEIVED,
+                PIPELINE_HEAP,
+                PIPELINE_DISK,
+                PIPELINE_RECEIVED);
     }
 
     @Override
     public List<DeclaredFunction> functions() {
         return Stream.concat(
-                        Stream.of("offer", "write", "finish", "describe", "read", "check", "renew")
+                        Stream.concat(
+                                        Stream.of("offer", "write", "finish", "describe", "read", "check", "renew"),
+                                        PipelineFunctions.NAMES.stream())
                                 .map(name -> DeclaredFunction.named(FUNCTIONS + name)),
                         Stream.of(
                                 DeclaredFunction.named(FUNCTIONS + "list").needing(DeclaredFunction.Needs.READ_STATE),

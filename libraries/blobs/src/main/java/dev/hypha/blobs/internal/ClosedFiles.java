@@ -15,9 +15,6 @@ import java.util.function.LongSupplier;
 /// A deleted file keeps its room while it is mapped. But a function may have kept its segment, which only a garbage
 /// collection can tell, and an idle node has none. So this class asks for one, as the JDK does for direct buffers.
 final class ClosedFiles {
-    /// A full collection of more would be a long pause, which only a full disk justifies.
-    private static final long QUICK_HEAP_BYTES = 512 << 20;
-
     private static final long DELAY_NANOS = Duration.ofSeconds(2).toNanos();
 
     /// Collections that no write waits for take at most a hundredth of the time.
@@ -56,7 +53,7 @@ final class ClosedFiles {
 
     private static synchronized void collectIfQuick() {
         isPlanned = false;
-        if (bytes() > 0 && Heap.oldBytes() <= QUICK_HEAP_BYTES) {
+        if (bytes() > 0 && Heap.isQuickToCollect()) {
             long began = System.nanoTime();
             collect();
             notBeforeNanos = began + (System.nanoTime() - began) * PAUSE_TIMES_COST;

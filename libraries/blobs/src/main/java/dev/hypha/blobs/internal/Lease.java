@@ -7,7 +7,9 @@ import java.lang.ref.SoftReference;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,9 @@ final class Lease {
     /// decodes it again.
     final Map<ValueCodec, SoftReference<Object>> values = new ConcurrentHashMap<>();
 
+    /// By the codec of their unit, whose classes they have.
+    private final Map<ValueCodec, DerivedObjects> derived = new HashMap<>();
+
     private @Nullable MappedFile mapped;
     private boolean dropped;
 
@@ -58,7 +63,24 @@ final class Lease {
         return mapped;
     }
 
+    /// Returns the derived objects, which the caller must leave.
+    synchronized DerivedObjects enterDerived(ValueCodec codec) {
+        DerivedObjects objects = derived.computeIfAbsent(codec, _ -> new DerivedObjects());
+        objects.enter();
+        if (dropped) {
+            objects.end();
+        }
+        return objects;
+    }
+
+    /// Forgets what has the classes of a unit.
+    synchronized void forget(ValueCodec codec) {
+        values.remove(codec);
+        Optional.ofNullable(derived.remove(codec)).ifPresent(DerivedObjects::end);
+    }
+
     synchronized void unmap() {
+        derived.values().forEach(DerivedObjects::end);
         if (!dropped && mapped != null) {
             mapped.release();
         }

@@ -58,6 +58,29 @@ public final class LoadedValues {
         }
     }
 
+    /// Returns the objects that were built from a value. They stay open until the call on this thread ends.
+    DerivedObjects derivedFrom(Shared<?> shared) throws InterruptedException {
+        @Nullable Lease lease = leases.find(shared.key());
+        while (lease == null || !codecs.contains(calls.values())) {
+            var _ = await(ValueKey.parse(shared.key()), calls.values());
+            lease = leases.find(shared.key());
+        }
+        noteUse(lease);
+        DerivedObjects objects = lease.enterDerived(calls.values());
+        if (!calls.whenCallEnds(new Leaving(objects))) {
+            objects.leave(); // the call counts already
+        }
+        return objects;
+    }
+
+    /// Equal for the same objects, so that a call has it once.
+    private record Leaving(DerivedObjects objects) implements Runnable {
+        @Override
+        public void run() {
+            objects.leave();
+        }
+    }
+
     Path fileOf(Shared<?> shared) {
         ValueKey key = ValueKey.parse(shared.key());
         try {
@@ -72,18 +95,22 @@ public final class LoadedValues {
         if (lease == null) {
             return null;
         }
+        noteUse(lease);
+        return lease.value(codec);
+    }
+
+    private void noteUse(Lease lease) {
         long now = leases.now();
         if (now - lease.usedAt > USE_MILLIS) {
             lease.usedAt = now;
         }
-        return lease.value(codec);
     }
 
     private Object await(ValueKey key, ValueCodec codec) throws InterruptedException {
         if (codecs.add(codec)) {
             calls.whenUnloaded(() -> {
                 codecs.remove(codec);
-                leases.all().forEach(lease -> lease.values.remove(codec));
+                leases.all().forEach(lease -> lease.forget(codec));
             });
         }
         Runnable takeSlotBack = calls.lendSlot();

@@ -15,9 +15,29 @@ public final class NodeValues extends SharedValues {
         try {
             return BlobService.of(runtime).values().get(shared);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("the thread was interrupted while it waited for a shared value");
+            throw interrupted();
         }
+    }
+
+    @Override
+    public <T, D, E extends Exception> D derive(
+            DistributedRuntime runtime,
+            Shared<T> shared,
+            Class<D> type,
+            Shared.Derivation<? super T, ? extends D, E> derivation)
+            throws E {
+        DerivedObjects objects;
+        try {
+            objects = BlobService.of(runtime).values().derivedFrom(shared);
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+        return objects.get(type, () -> derivation.build(get(runtime, shared)));
+    }
+
+    private static CancellationException interrupted() {
+        Thread.currentThread().interrupt();
+        return new CancellationException("the thread was interrupted while it waited for a shared value");
     }
 
     @Override

@@ -54,6 +54,11 @@ public final class Workers {
                         && !present.contains(peer.hello().node()));
     }
 
+    /// Whether that is so for one worker.
+    public boolean isAbsent(NodeId worker) {
+        return node.peersWithAbsent().containsKey(worker) && !node.peers().containsKey(worker);
+    }
+
     /// Whether attempts that have failed for so long may have met a break that the node has yet to notice.
     public boolean maySoonBeAbsent(Duration failing) {
         return node.hasGrace() && failing.compareTo(QUESTION) >= 0 && failing.compareTo(UNNOTICED_MAX) < 0;

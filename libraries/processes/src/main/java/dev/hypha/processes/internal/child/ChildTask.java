@@ -11,6 +11,7 @@ import dev.hypha.Progress;
 import dev.hypha.Shared;
 import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
+import dev.hypha.blobs.internal.DerivedObjects;
 import dev.hypha.core.internal.bridge.ProgramFiles;
 import dev.hypha.core.internal.callee.ProcessTrees;
 import dev.hypha.core.internal.callee.TaskFolder;
@@ -50,6 +51,7 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
     private final Thread thread = Thread.currentThread();
     private final ProcessTrees programs = new ProcessTrees();
     private final Map<String, Object> sharedByKey = new ConcurrentHashMap<>();
+    private final Map<String, DerivedObjects> derivedByKey = new ConcurrentHashMap<>();
     private final AtomicInteger programsKnownToRun = new AtomicInteger();
     private volatile boolean hasPrograms;
     private boolean ended;
@@ -95,6 +97,8 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
 
     @Override
     public synchronized void close() {
+        derivedByKey.values().forEach(DerivedObjects::leave);
+        derivedByKey.clear();
         header.timeLimit().ifPresent(_ -> tell(Kind.RETURNED, _ -> {}));
         ended = true;
         child.cancellation.forgetActions();
@@ -171,6 +175,14 @@ final class ChildTask implements TaskContext, SharedValues.Source, AutoCloseable
     @SuppressWarnings("unchecked") // the share was made of a T
     public <T> T get(Shared<T> shared) {
         return (T) sharedByKey.computeIfAbsent(shared.key(), _ -> child.shared.get(shared));
+    }
+
+    @Override
+    public <T, D, E extends Exception> D derive(
+            Shared<T> shared, Class<D> type, Shared.Derivation<? super T, ? extends D, E> derivation) throws E {
+        return derivedByKey
+                .computeIfAbsent(shared.key(), _ -> child.shared.enterDerived(shared))
+                .get(type, () -> derivation.build(get(shared)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.hypha.processes.internal.child;
 
 import dev.hypha.Shared;
 import dev.hypha.SharedValueException;
+import dev.hypha.blobs.internal.DerivedObjects;
 import dev.hypha.blobs.internal.ValueFiles;
 import dev.hypha.processes.internal.link.Message;
 import dev.hypha.spi.ValueCodec;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,8 @@ final class SharedFiles {
 
     /// The keys of the files that may still be mapped. Not guarded by this object, which a fetch holds for long.
     private final Map<Mapped, String> mapped = new ConcurrentHashMap<>();
+
+    private final Map<Mapped, DerivedObjects> derived = new HashMap<>();
 
     private final BackgroundLoop unmapping =
             new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-unmap"), this::unmapDeleted);
@@ -82,6 +86,19 @@ final class SharedFiles {
             }
         }
         return value;
+    }
+
+    /// The objects that were built from a value, which the caller must leave. Those of ended values are closed now.
+    synchronized DerivedObjects enterDerived(Shared<?> shared) {
+        Mapped file = Mapped.at(ask(shared.key()));
+        for (Mapped each : List.copyOf(derived.keySet())) {
+            if (!each.equals(Mapped.at(each.file))) {
+                Objects.requireNonNull(derived.remove(each)).end();
+            }
+        }
+        DerivedObjects objects = derived.computeIfAbsent(file, _ -> new DerivedObjects());
+        objects.enter();
+        return objects;
     }
 
     /// A mapping keeps the room of a deleted file on the disk. Only the collector may end it, because a function may

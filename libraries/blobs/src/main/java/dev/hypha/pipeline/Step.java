@@ -1,0 +1,332 @@
+package dev.hypha.pipeline;
+
+import dev.hypha.Call;
+import dev.hypha.CallFailedException;
+import dev.hypha.DistributedRuntime;
+import dev.hypha.Failure;
+import dev.hypha.InputOutcome;
+import dev.hypha.JoinHandle;
+import dev.hypha.JoinScope;
+import dev.hypha.Outcome;
+import dev.hypha.RetryPolicy;
+import dev.hypha.RetryRules;
+import dev.hypha.core.internal.bridge.MissingInput;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.spi.NeedResources;
+import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.internal.NodeLog;
+import java.util.AbstractCollection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// One step of a pipeline: spawns a call for each input in a scope, and hands on the results in order. Calls that make
+/// lost values again go through the same scope.
+///
+/// @param <T> what one call gets
+final class Step<T> {
+    /// The third lost worker ends a call anyway, unless it has made a checkpoint.
+    private static final RetryRules AFTER_LOSS =
+            RetryRules.of(RetryPolicy.upTo(5)).onlyAfterLoss();
+
+    /// While so many tasks wait for values, no further input is read.
+    private static final int HELD_MAX = 256;
+
+    /// What a step needs of its pipeline.
+    record Context(
+            DistributedRuntime runtime,
+            NodeBridge node,
+            Holders holders,
+            Lineage lineage,
+            Locality.Moves moves,
+            JoinScope<Object> scope,
+            boolean showsProgress) {}
+
+    /// What a failed input does to the others.
+    enum OnFailure {
+        CANCEL,
+        GO_ON
+    }
+
+    private final Context context;
+    private final long number;
+    private final Inputs<T> inputs;
+    private final Function<? super T, ? extends Call<?>> function;
+    private final OnFailure onFailure;
+    private final Locality locality;
+    private final Recovery recovery;
+    private final OrderedResults results =
+            new OrderedResults(Runtime.getRuntime().maxMemory() / 8);
+
+    /// Those whose values the program has not got yet.
+    private final Set<Recipe> unclaimed = new HashSet<>();
+
+    private final Set<Source> readShuffles = new HashSet<>();
+    private Iterator<InputOutcome<Task, Object>> outcomes = Collections.emptyIterator();
+    private @Nullable Task next;
+    private long read;
+    private boolean isStopping;
+
+    Step(
+            Context context,
+            long number,
+            Inputs<T> inputs,
+            Function<? super T, ? extends Call<?>> function,
+            OnFailure onFailure) {
+        this.context = context;
+        this.number = number;
+        this.inputs = inputs;
+        this.function = function;
+        this.onFailure = onFailure;
+        locality = new Locality(context.runtime, context.holders, context.moves);
+        recovery = new Recovery(context.holders, context.moves);
+    }
+
+    /// Lets the step make a value again, although none of its calls reads it.
+    void restore(Value value) throws InterruptedException {
+        var _ = recovery.restore(value);
+    }
+
+    <R, E extends Exception> void run(Pipeline.Handler<? super T, ? super R, E> handler)
+            throws E, InterruptedException {
+        try (StepProgress progress = new StepProgress(context.scope, inputs.total(), context.showsProgress)) {
+            do {
+                outcomes = context.scope.eachInput(new Tasks(), this::callOf).iterator();
+                while (outcomes.hasNext()) {
+                    InputOutcome<Task, Object> ended = outcomes.next();
+                    ended(ended.input(), ended.outcome(), progress);
+                    handOn(handler, progress, false);
+                }
+                if (hasTask()) {
+                    throw new IllegalStateException("the pipeline was closed during a step");
+                }
+            } while (repeatStale(progress));
+            readShuffles.forEach(shuffle -> shuffle.values().forEach(each -> each.wasRead = true));
+            handOn(handler, progress, true);
+            progress.throwIfFailed();
+            unclaimed.clear();
+        } catch (CancellationException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("interrupted while a step of a pipeline ran");
+            }
+            throw e;
+        } finally {
+            stop();
+        }
+    }
+
+    // ---- spawning
+
+    /// A collection, so that the node's metric of waiting work counts the inputs beyond the window.
+    private final class Tasks extends AbstractCollection<Task> implements Iterator<Task> {
+        @Override
+        public int size() {
+            return inputs instanceof Chunks || read > 0 ? 0 : inputs.total();
+        }
+
+        @Override
+        @SuppressWarnings("IterableAndIterator") // a scope reads it once
+        public Iterator<Task> iterator() {
+            return this;
+        }
+
+        @Override
+        public boolean hasNext() {
+            try {
+                return hasTask();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CancellationException("interrupted while waiting for a worker");
+            }
+        }
+
+        @Override
+        public Task next() {
+            Task task = Objects.requireNonNull(next);
+            next = null;
+            return task;
+        }
+    }
+
+    /// A scope asks again after each outcome, so false is not final.
+    private boolean hasTask() throws InterruptedException {
+        while (next == null && !isStopping) {
+            next = recovery.poll().orElse(null);
+            if (next == null) {
+                if (recovery.held() >= HELD_MAX || !results.hasRoom() || !inputs.hasNext()) {
+                    return false;
+                }
+                recovery.add(taskFor(inputs.next()));
+            }
+        }
+        return !isStopping;
+    }
+
+    @SuppressWarnings("unchecked") // only the handler needs the type of the result
+    private Task taskFor(T input) {
+        Call<Object> call = (Call<Object>) function.apply(input);
+        if (!call.function().traits().idempotent()) {
+            throw new IllegalArgumentException("HYP-PIPE-005 " + call.function().name() + " is not idempotent, and a"
+                    + " pipeline repeats calls whose workers are lost; declare it with"
+                    + " @DistributedFunction(idempotent = true), or spawn it in a scope");
+        }
+        long index = read++;
+        if (!call.function().declaredOptions().hasKeptValues()) {
+            return new Task(index, input, call, null);
+        }
+        ValueCodec codec = context.node.calls().valuesOf(call.function());
+        return new Task(index, input, call, new Recipe(number, index, call, codec, context.lineage::find));
+    }
+
+    private Call<Object> callOf(Task task) {
+        Call<Object> call = task.call;
+        if (task.recipe != null) {
+            task.recipe.inputs().forEach(Value::use);
+            task.version = task.recipe.versionOfInputs();
+            call = locality.place(task.recipe.call(), task.recipe);
+        }
+        task.counts = context.holders.counts();
+        task.spawns++;
+        // Readers wait for the network, so a node would start more and more of them, each with its bucket in the heap.
+        if (task.readsBuckets() && !declaresConcurrency(call)) {
+            call = call.processors(1);
+        }
+        return call.hasRetries() ? call : call.retrying(AFTER_LOSS);
+    }
+
+    private static boolean declaresConcurrency(Call<?> call) {
+        return call.placement().rules().resources().keySet().stream()
+                .anyMatch(each -> each.equals(NeedResources.PROCESSORS) || NeedResources.isLimit(each));
+    }
+
+    // ---- outcomes
+
+    private void ended(Task task, Outcome<Object> outcome, StepProgress progress) throws InterruptedException {
+        @Nullable Recipe recipe = task.recipe;
+        if (outcome instanceof Outcome.Failed<Object>(var _, Failure.Threw threw)
+                && recipe != null
+                && MissingInput.isCauseOf(threw)
+                && recovery.repeat(task, recipe, threw)) {
+            return;
+        }
+        if (outcome instanceof Outcome.Success<Object>(var result)) {
+            adopt(task, result);
+            recovery.succeeded();
+        }
+        if (!task.hasInput()) {
+            if (outcome instanceof Outcome.Failed<Object>(var _, var failure)) {
+                CallFailedException cause = new CallFailedException(task.call, failure);
+                throw new PipelineException(
+                        "HYP-PIPE-003 a lost result of "
+                                + Objects.requireNonNull(recipe).title() + " cannot be made again: "
+                                + cause.getMessage(),
+                        cause,
+                        List.of());
+            }
+            recovery.restored(Objects.requireNonNull(recipe));
+            return;
+        }
+        task.outcome = outcome;
+        inputs.ended(task.input);
+        progress.count(task, inputs.sizeOf(task.input));
+        if (outcome instanceof Outcome.Failed<Object>(var _, var failure)) {
+            if (onFailure == OnFailure.CANCEL && !task.isStale()) {
+                progress.keep(task, failure);
+                progress.throwIfFailed();
+            }
+            progress.show(task, failure);
+        }
+        if (recipe != null) {
+            recipe.sources().stream().filter(Shuffle.class::isInstance).forEach(readShuffles::add);
+        }
+        results.add(task);
+    }
+
+    private void adopt(Task task, @Nullable Object result) {
+        @Nullable Recipe recipe = task.recipe;
+        if (recipe == null || !task.call.function().declaredOptions().hasKeptResult()) {
+            return;
+        }
+        if (task.hasInput()) {
+            context.lineage.adopt(recipe, result);
+            unclaimed.add(recipe);
+        } else {
+            context.lineage.adoptAgain(recipe, result);
+        }
+    }
+
+    private boolean repeatStale(StepProgress progress) {
+        List<Task> stale = results.takeStale();
+        for (Task each : stale) {
+            progress.count(each, -inputs.sizeOf(each.input));
+            release(Objects.requireNonNull(each.recipe));
+            each.recipe.outputs.clear();
+            recovery.add(each);
+        }
+        if (!stale.isEmpty()) {
+            NodeLog.of(Pipeline.class)
+                    .warn(
+                            "HYP-PIPE-001 lost buckets have come out differently, so {} calls of {} run again",
+                            stale.size(),
+                            stale.getFirst().call.function().name());
+        }
+        return !stale.isEmpty();
+    }
+
+    @SuppressWarnings("unchecked") // the task has an input of this step, and the result of its call
+    private <R, E extends Exception> void handOn(
+            Pipeline.Handler<? super T, ? super R, E> handler, StepProgress progress, boolean hasEnded)
+            throws E, InterruptedException {
+        for (Optional<Task> each = results.poll(hasEnded); each.isPresent(); each = results.poll(hasEnded)) {
+            Task task = each.get();
+            switch (Objects.requireNonNull(task.outcome)) {
+                case Outcome.Failed<Object>(var _, var failure) -> progress.keep(task, failure);
+                case Outcome.Success<Object>(var result) -> {
+                    if (onFailure == OnFailure.GO_ON) {
+                        unclaimed.remove(task.recipe);
+                    }
+                    handler.accept((T) task.input, (R) result);
+                }
+            }
+        }
+    }
+
+    // ---- the end
+
+    /// Cancels what still runs, and ends the values that the program will never get.
+    private void stop() {
+        isStopping = true;
+        context.scope.running().forEach(JoinHandle::cancel);
+        boolean wasInterrupted = Thread.interrupted();
+        while (true) {
+            try {
+                if (!outcomes.hasNext()) {
+                    break;
+                }
+                InputOutcome<Task, Object> ended = outcomes.next();
+                if (ended.input().hasInput() && ended.outcome() instanceof Outcome.Success<Object>(var result)) {
+                    adopt(ended.input(), result);
+                }
+            } catch (CancellationException e) {
+                wasInterrupted |= Thread.interrupted();
+            }
+        }
+        unclaimed.forEach(Step::release);
+        locality.endStep();
+        recovery.endStep();
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void release(Recipe recipe) {
+        recipe.outputs.values().forEach(each -> each.isReleased = true);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.hypha.pipeline;
+
+import dev.hypha.CallFailedException;
+import dev.hypha.Failure;
+import dev.hypha.InputOutcome;
+import dev.hypha.JoinScope;
+import dev.hypha.Outcome;
+import dev.hypha.ProgressLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// Counts the inputs of a step for its progress line, and collects those that fail.
+final class StepProgress implements AutoCloseable {
+    private static final int FAILURES_KEPT = 10_000;
+    private static final int FAILURES_NAMED = 5;
+
+    private final JoinScope<?> scope;
+    private final long total;
+    private final long rememberedBefore;
+    private final AtomicLong succeeded = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
+    private final List<InputOutcome<?, ?>> failures = new ArrayList<>();
+    private final List<String> names = new ArrayList<>();
+    private final @Nullable ProgressLine line;
+    private @Nullable CallFailedException first;
+    private volatile int inputsPerCall = 1;
+
+    /// @param total 0 if it is not known
+    StepProgress(JoinScope<?> scope, long total, boolean isShown) {
+        this.scope = scope;
+        this.total = total;
+        this.rememberedBefore = scope.remembered();
+        this.line = isShown ? ProgressLine.ofStep(this::state) : null;
+    }
+
+    private ProgressLine.Calls state() {
+        long good = succeeded.get();
+        long bad = failed.get();
+        return new ProgressLine.Calls(
+                new JoinScope.Counts(good + bad, good, bad),
+                total,
+                Math.min(good, (scope.remembered() - rememberedBefore) * inputsPerCall),
+                scope.running());
+    }
+
+    /// @param inputs negative if a task runs again
+    void count(Task task, int inputs) {
+        (task.outcome instanceof Outcome.Failed ? failed : succeeded).addAndGet(inputs);
+        if (inputs > inputsPerCall) {
+            inputsPerCall = inputs;
+        }
+    }
+
+    /// Shows a failure of a step that goes on.
+    void show(Task task, Failure failure) {
+        if (line != null) {
+            ProgressLine.printAbove(System.err, (task.name() + ": " + failure.message()).replaceAll("\\p{Cc}", " "));
+        }
+    }
+
+    void keep(Task task, Failure failure) {
+        if (first == null) {
+            first = new CallFailedException(task.call.named(task.name()), failure);
+        }
+        if (names.size() < FAILURES_NAMED) {
+            names.add(task.name());
+        }
+        if (failures.size() < FAILURES_KEPT) {
+            failures.add(new InputOutcome<>(task.input, new Outcome.Failed<>(task.call, failure)));
+        }
+    }
+
+    /// @throws PipelineException if an input has failed
+    void throwIfFailed() {
+        if (first == null) {
+            return;
+        }
+        String which = failures.size() == 1
+                ? "an input has failed: "
+                : failed.get() + " of " + (failed.get() + succeeded.get()) + " inputs have failed ("
+                        + String.join("; ", names) + (failed.get() > names.size() ? "; ..." : "") + "). The first: ";
+        throw new PipelineException("HYP-PIPE-006 " + which + first.getMessage(), first, failures);
+    }
+
+    @Override
+    public void close() {
+        Optional.ofNullable(line).ifPresent(ProgressLine::close);
+    }
+}
