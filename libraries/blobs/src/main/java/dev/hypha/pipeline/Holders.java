@@ -158,8 +158,9 @@ final class Holders implements AutoCloseable {
         for (int i = 0; i < all.size(); i++) {
             int position = i;
             all.get(i)
-                    .foundAt(found.keySet().stream()
-                            .filter(worker -> found.get(worker).get(position))
+                    .foundAt(found.entrySet().stream()
+                            .filter(each -> each.getValue().get(position))
+                            .map(Map.Entry::getKey)
                             .toList());
         }
         counts++;

@@ -138,11 +138,19 @@ final class Lineage {
                         + " pipeline; make and shuffle them in the same one"));
     }
 
-    /// Records that the program will not use some references again.
+    /// Records that the program will not use some references again. Objects that could be made again end at once, also
+    /// while a step runs.
     void release(Object references) {
         for (Object each : References.in(references).values()) {
-            Optional.ofNullable(named.get(References.nameOf(each))).ifPresent(it -> it.isReleased = true);
+            @Nullable Source source = named.get(References.nameOf(each));
+            if (source != null) {
+                source.isReleased = true;
+            }
+            if (source instanceof Value value && !value.isBuckets() && value.recipe != null) {
+                holders.drop(value);
+            }
         }
+        var _ = holders.flush();
     }
 
     /// Drops the values that the program cannot use any more. No step may run.

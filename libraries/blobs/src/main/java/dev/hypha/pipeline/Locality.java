@@ -38,11 +38,23 @@ final class Locality {
 
     /// What lasts from step to step.
     static final class Moves {
-        /// False once a worker could not reach another.
-        boolean arePossible = true;
+        private long suspendedUntilNanos = System.nanoTime();
+        private Duration suspension = Duration.ofSeconds(1);
 
         /// Since when each step has found a worker with more than its share.
         private OptionalLong unevenSinceNanos = OptionalLong.empty();
+
+        private boolean arePossible() {
+            return System.nanoTime() - suspendedUntilNanos >= 0;
+        }
+
+        /// Records that a worker could not reach another. That may pass, as with a new one, or last for the whole job.
+        void suspend() {
+            if (arePossible()) {
+                suspendedUntilNanos = System.nanoTime() + suspension.toNanos();
+                suspension = suspension.multipliedBy(4);
+            }
+        }
     }
 
     private record Kind(FunctionDescriptor<?, ?> function, Placement placement) {}
@@ -85,9 +97,9 @@ final class Locality {
         }
         countShares();
         objects.forEach(each -> noteUse(each, workers.size()));
-        List<Value> local = objects.stream()
-                .filter(each -> !each.isCommon || !moves.arePossible)
-                .toList();
+        boolean mayMove = moves.arePossible();
+        List<Value> local =
+                objects.stream().filter(each -> !each.isCommon || !mayMove).toList();
         if (local.isEmpty()) {
             return recipe.makesObjects()
                     ? near(call, withFewest(recipe.step, workers)).localityWait(WAIT_MIN)
@@ -95,7 +107,7 @@ final class Locality {
         }
         long bytes = local.stream().mapToLong(each -> each.location.bytes()).sum();
         Value main = mainOf(local);
-        if (!moves.arePossible || !local.stream().allMatch(Locality::isMovable)) {
+        if (!mayMove || !local.stream().allMatch(Locality::isMovable)) {
             return near(call, main.location.holders().getFirst());
         }
         Duration fetch = Duration.ofSeconds(bytes).dividedBy(BYTES_PER_SECOND);

@@ -159,7 +159,7 @@ final class Recovery {
                     + " calls with values of several workers, need workers that reach each other; open their ports to"
                     + " each other, or use one worker");
         } else if (pauses > 0) {
-            moves.arePossible = false;
+            moves.suspend();
             Thread.sleep(FIRST_PAUSE.multipliedBy(1L << (pauses - 1)));
         }
         pauses++;

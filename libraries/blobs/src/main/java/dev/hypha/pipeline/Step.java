@@ -125,6 +125,7 @@ final class Step<T> {
     // ---- spawning
 
     /// A collection, so that the node's metric of waiting work counts the inputs beyond the window.
+    @SuppressWarnings("IterableAndIterator") // a scope reads it once
     private final class Tasks extends AbstractCollection<Task> implements Iterator<Task> {
         @Override
         public int size() {
@@ -132,7 +133,6 @@ final class Step<T> {
         }
 
         @Override
-        @SuppressWarnings("IterableAndIterator") // a scope reads it once
         public Iterator<Task> iterator() {
             return this;
         }
@@ -280,7 +280,8 @@ final class Step<T> {
         return !stale.isEmpty();
     }
 
-    @SuppressWarnings("unchecked") // the task has an input of this step, and the result of its call
+    @SuppressWarnings({"unchecked", "NullAway"
+    }) // the task has an input of this step, which may be null, and the result of its call
     private <R, E extends Exception> void handOn(
             Pipeline.Handler<? super T, ? super R, E> handler, StepProgress progress, boolean hasEnded)
             throws E, InterruptedException {

@@ -61,6 +61,7 @@ final class StepProgress implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("NullAway") // the input is null only if the program has given that
     void keep(Task task, Failure failure) {
         if (first == null) {
             first = new CallFailedException(task.call.named(task.name()), failure);

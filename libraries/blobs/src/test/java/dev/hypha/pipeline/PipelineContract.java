@@ -290,6 +290,14 @@ abstract class PipelineContract {
     }
 
     @Test
+    void aHandlerCanReleaseEachResultBeforeTheStepEnds() throws Exception {
+        pipeline.forEach(upTo(1), part -> StepsCalls.load(part, SIZE), (_, part) -> {
+            pipeline.release(List.of(part));
+            Await.value(this::storedBytes, bytes -> bytes == 0);
+        });
+    }
+
+    @Test
     void aFailedStepLeavesNoValues() {
         Function<Integer, Call<Kept<long[]>>> lastFails = part -> StepsCalls.load(part, part == 30 ? -1 : SIZE);
 

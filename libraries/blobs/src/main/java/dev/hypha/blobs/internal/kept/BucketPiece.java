@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +96,9 @@ final class BucketPiece {
     }
 
     private static byte[] finish(WireWriter out, int completed, long next) {
-        ByteBuffer bytes = out.buffer().putInt(0, completed).putLong(Integer.BYTES, next);
-        return Arrays.copyOf(bytes.array(), completed == MISSING ? HEADER_BYTES : bytes.position());
+        byte[] bytes =
+                new byte[completed == MISSING ? HEADER_BYTES : out.buffer().position()];
+        out.buffer().putInt(0, completed).putLong(Integer.BYTES, next).get(0, bytes);
+        return bytes;
     }
 }

@@ -36,6 +36,8 @@ public record BucketSources(String shuffle, List<Source> sources) {
         return parts;
     }
 
+    /// Reads a key.
+    ///
     /// @throws IllegalArgumentException if [#key] has not written it
     public static BucketSources parse(String key) {
         String[] parts = partsOf(key);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,7 @@ final class HeapBudget<V> {
             return List.of(value);
         }
         for (V each : leaving) {
-            Use last = inHeap.remove(each);
+            Use last = Objects.requireNonNull(inHeap.remove(each));
             used -= last.bytes;
             lastUseOfOthers.put(each, last.at);
         }

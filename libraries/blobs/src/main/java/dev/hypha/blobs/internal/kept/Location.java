@@ -56,6 +56,8 @@ public record Location(
                 .toList();
     }
 
+    /// Reads a key.
+    ///
     /// @throws IllegalArgumentException if [#key] has not written it
     public static Location parse(String key) {
         String[] parts = key.split(":", -1);

@@ -24,6 +24,8 @@ public final class ValueHasher {
         out = new WireWriter(canonical, ByteBuffer.allocate(FIRST_BYTES));
     }
 
+    /// Returns the hash of a value.
+    ///
     /// @throws dev.hypha.spi.WireException if it contains an object that could not be sent
     public long hash(@Nullable Object value) {
         if (value instanceof String text) {
