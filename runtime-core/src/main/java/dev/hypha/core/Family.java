@@ -42,7 +42,8 @@ final class Family {
     private volatile @Nullable TaskLog log;
     private volatile @Nullable TaskLocks locks;
     private volatile @Nullable AttemptFiles files;
-    private volatile @Nullable OutcomeCheck outcomeCheck;
+    private @Nullable OutcomeCheck outcomeCheck;
+    private boolean hasReturned;
 
     /// The thread to which the call has handed its work, if it has.
     volatile @Nullable Supplier<Optional<Thread>> worker;
@@ -279,17 +280,19 @@ final class Family {
         return true;
     }
 
-    /// Returns false if the call has ended.
+    /// Returns false if the function has returned.
     synchronized boolean checkOutcome(OutcomeCheck check) {
-        if (!ended) {
+        if (!hasReturned) {
             outcomeCheck = check;
         }
-        return !ended;
+        return !hasReturned;
     }
 
-    @Nullable
-    OutcomeCheck outcomeCheck() {
-        return outcomeCheck;
+    synchronized @Nullable OutcomeCheck takeOutcomeCheck() {
+        @Nullable OutcomeCheck check = outcomeCheck;
+        outcomeCheck = null;
+        hasReturned = true;
+        return check;
     }
 
     private void runEndings() {

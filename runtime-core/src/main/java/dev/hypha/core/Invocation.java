@@ -166,7 +166,7 @@ final class Invocation {
         @Nullable ClassLoader before = current.getContextClassLoader();
         current.setContextClassLoader(call.unit.classes());
         try {
-            return ScopedValue.where(TaskBinding.CURRENT, call).call(() -> checked(call, invoke(call)));
+            return ScopedValue.where(TaskBinding.CURRENT, call).call(() -> invoke(call));
         } finally {
             current.setContextClassLoader(before); // an event loop runs many calls
         }
@@ -174,9 +174,9 @@ final class Invocation {
 
     private static @Nullable Object invoke(Execution call) {
         try {
-            return invokeFunction(call);
+            return checked(call, invokeFunction(call));
         } catch (Throwable thrown) {
-            return new Thrown(thrown);
+            return checked(call, new Thrown(thrown));
         } finally {
             Sampling.leavesFunction(call);
             @Nullable Family members = call.familyOrNull();
@@ -189,9 +189,10 @@ final class Invocation {
         }
     }
 
+    /// The call still has its processor, so that the next one waits for what the check does.
     private static @Nullable Object checked(Execution call, @Nullable Object returned) {
         @Nullable Family members = call.familyOrNull();
-        @Nullable OutcomeCheck check = members == null ? null : members.outcomeCheck();
+        @Nullable OutcomeCheck check = members == null ? null : members.takeOutcomeCheck();
         try {
             if (check != null) {
                 check.check(isResult(returned) ? returned : null);

@@ -24,7 +24,8 @@ public record Buckets<T>(String key) {
     /// content, and so do arrays; `equals` and `hashCode` are not called.
     ///
     /// @param elements read to their end, and closed
-    /// @param key gives a string, a number, an enum, a record, or any other value that could be sent
+    /// @param key gives a string, a number, an enum, a value of the JDK such as a date, or a record, list or
+    ///     array of those. An object of any other class is refused
     /// @param count how many buckets there are, from 1 to 10,000. All calls of a shuffle need the same
     /// @param <T> the type of the elements
     /// @return the reference

@@ -126,8 +126,8 @@ final class FunctionValues implements OutcomeCheck {
             Object object = service().read(value, codec);
             read.put(value.id(), new WeakReference<>(object));
             if (node.checksValues()) {
-                long hash = new ValueHasher(codec).hash(object);
-                checks.add(() -> new ValueHasher(codec).hash(object) == hash);
+                long hash = ValueHasher.ofValues(codec).hash(object);
+                checks.add(() -> ValueHasher.ofValues(codec).hash(object) == hash);
             }
             return object;
         } catch (MissingInput e) {

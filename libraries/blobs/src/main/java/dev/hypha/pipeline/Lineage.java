@@ -3,8 +3,11 @@ package dev.hypha.pipeline;
 import dev.hypha.blobs.internal.kept.Location;
 import dev.hypha.core.internal.bridge.Heap;
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +15,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The values of one pipeline, and the calls that have made them. It ends those that nothing needs any more. Used by
@@ -26,6 +30,9 @@ final class Lineage {
 
     /// What the program may have references to.
     private final Map<String, Source> named = new HashMap<>();
+
+    /// The unfinished calls of each step that runs. One step may run within the handler of another.
+    private final Deque<Set<Recipe>> running = new ArrayDeque<>();
 
     /// Those of the last collection.
     private long bytesBefore;
@@ -138,22 +145,29 @@ final class Lineage {
                         + " pipeline; make and shuffle them in the same one"));
     }
 
-    /// Records that the program will not use some references again. Objects that could be made again end at once, also
-    /// while a step runs.
+    /// Records that the program will not use some references again.
     void release(Object references) {
-        for (Object each : References.in(references).values()) {
-            @Nullable Source source = named.get(References.nameOf(each));
-            if (source != null) {
-                source.isReleased = true;
-            }
-            if (source instanceof Value value && !value.isBuckets() && value.recipe != null) {
-                holders.drop(value);
-            }
-        }
-        var _ = holders.flush();
+        Set<Object> all = Collections.newSetFromMap(new IdentityHashMap<>());
+        all.addAll(References.in(references).values());
+        all.stream()
+                .map(References::nameOf)
+                .distinct()
+                .flatMap(name -> Stream.ofNullable(named.get(name)))
+                .forEach(each -> each.release(all));
     }
 
-    /// Drops the values that the program cannot use any more. No step may run.
+    /// Keeps the inputs of some calls, until [#stepEnded].
+    ///
+    /// @param open changes as calls begin and end
+    void stepBegins(Set<Recipe> open) {
+        running.push(open);
+    }
+
+    void stepEnded() {
+        running.pop();
+    }
+
+    /// Drops the values that the program cannot use any more.
     void sweep() {
         if (isWorthCollecting()) {
             System.gc(); // the program's own heap may never need it, however full the workers are
@@ -182,8 +196,11 @@ final class Lineage {
     /// A value without a recipe stays while the recipe of a needed one leads to it.
     void dropUnneeded() {
         named.values().removeIf(each -> !each.isReferenced());
-        List<Source> roots =
-                named.values().stream().filter(each -> !each.isReleased).toList();
+        List<Source> roots = Stream.concat(
+                        named.values().stream().filter(each -> !each.isReleased),
+                        running.stream().flatMap(Set::stream).flatMap(each -> each.sources().stream()))
+                .distinct()
+                .toList();
         Set<Value> unneeded = new HashSet<>(holders.values());
         roots.forEach(root -> root.values().forEach(unneeded::remove));
         if (unneeded.stream().anyMatch(each -> each.recipe == null)) {

@@ -135,7 +135,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /// Like [#map], and merges the results in this JVM, from the first to the last. So a sum of doubles is the same on
-    /// any number of workers. Only the results that wait for an earlier one take memory.
+    /// any number of workers. Results that wait for their turn take up to an eighth of the heap.
     ///
     /// @param inputs at least one
     /// @param function makes the call, such as a generated factory
@@ -315,8 +315,9 @@ public final class Pipeline implements AutoCloseable {
         }
     }
 
-    /// Ends values now, instead of after the garbage collection that finds their references unused. Each bucket stands
-    /// for its whole shuffle. A value that is needed to make a lost one again is itself made again.
+    /// Ends values now, instead of after the garbage collection that finds their references unused. A value stays while
+    /// the program has another reference to it, as one that a call has passed on, or another bucket of its shuffle.
+    /// A value that is needed to make a lost one again is itself made again.
     ///
     /// @param references each a [Kept], [Buckets], a [Bucket], or a result that contains some. No later step may
     ///     use them
@@ -325,9 +326,7 @@ public final class Pipeline implements AutoCloseable {
         enter();
         try {
             lineage.release(new ArrayList<>(references));
-            if (depth == 0) {
-                lineage.dropUnneeded();
-            }
+            lineage.dropUnneeded();
         } finally {
             lock.unlock();
         }
@@ -349,9 +348,7 @@ public final class Pipeline implements AutoCloseable {
             throws E, InterruptedException {
         enter();
         try {
-            if (depth == 0) {
-                lineage.sweep();
-            }
+            lineage.sweep();
             holders.countAfterLoss();
             this.<T, R, E>finish(begin(inputs, function, onFailure), handler);
         } finally {
@@ -366,7 +363,7 @@ public final class Pipeline implements AutoCloseable {
             scopes.add(folder.map(scope::remember).orElse(scope));
         }
         Step.Context context = new Step.Context(
-                runtime, node, holders, lineage, moves, scopes.get(depth), showsProgress && depth == 0);
+                runtime, node, holders, lineage, copies, moves, scopes.get(depth), showsProgress && depth == 0);
         return new Step<>(context, ++steps, inputs, function, onFailure);
     }
 
@@ -376,12 +373,10 @@ public final class Pipeline implements AutoCloseable {
         try {
             step.<R, E>run(handler);
         } finally {
-            if (--depth == 0 && !isClosed) {
+            depth--;
+            if (!isClosed) {
                 lineage.dropUnneeded();
             }
-        }
-        if (depth == 0) {
-            copies.make();
         }
     }
 

@@ -31,18 +31,22 @@ final class Recipe {
     private final Map<String, Source> sources = new LinkedHashMap<>();
 
     private final Set<String> foreign = new HashSet<>();
-    private final long index;
+    private final CallTitle title;
     private final Call<Object> call;
     private boolean readsBuckets;
 
     /// Copies the arguments, because the program may change them, and because it alone decides how long its references
     /// live.
     ///
-    /// @param index that of its input
     /// @param finding gives the source with a name
-    Recipe(long step, long index, Call<Object> given, ValueCodec codec, Function<String, Optional<Source>> finding) {
+    Recipe(
+            long step,
+            Task.Position position,
+            Call<Object> given,
+            ValueCodec codec,
+            Function<String, Optional<Source>> finding) {
         this.step = step;
-        this.index = index;
+        title = new CallTitle(given, position);
         Object arguments = copyOfArguments(given, codec);
         if (given.function().declaredOptions().hasKeptArguments()) {
             arguments = References.replace(arguments, reference -> note(reference, finding));
@@ -121,7 +125,7 @@ final class Recipe {
                 && !signature.substring(signature.lastIndexOf(')')).contains(Buckets.class.getName());
     }
 
-    String title() {
-        return call.function().name() + " [" + call.name().orElse("input " + (index + 1)) + "]";
+    CallTitle title() {
+        return title;
     }
 }

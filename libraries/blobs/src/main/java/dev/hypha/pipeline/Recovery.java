@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,12 +38,16 @@ final class Recovery {
     /// For each recipe that runs again, the tasks that wait for it.
     private final Map<Recipe, List<Task>> waiting = new HashMap<>();
 
+    private final Set<Recipe> open;
+
     private int held;
     private int pauses;
     private int repeated;
     private int lines;
 
-    Recovery(Holders holders, Locality.Moves moves) {
+    /// @param open gets the recipes that run again, until they have
+    Recovery(Holders holders, Locality.Moves moves, Set<Recipe> open) {
+        this.open = open;
         this.holders = holders;
         this.moves = moves;
     }
@@ -96,6 +101,7 @@ final class Recovery {
         }
         if (waiting.putIfAbsent(recipe, new ArrayList<>()) == null) {
             ready.add(Task.repeating(recipe));
+            open.add(recipe);
             repeated++;
             if (holders.values().contains(value) && lines++ < LINES_PER_LOSS) { // else it was only dropped
                 LOG.warn(
@@ -114,6 +120,7 @@ final class Recovery {
     /// Lets the tasks go on that have waited for a recipe.
     void restored(Recipe recipe) {
         List<Task> freed = Objects.requireNonNullElse(waiting.remove(recipe), List.of());
+        open.remove(recipe);
         held -= freed.size();
         ready.addAll(freed);
     }
@@ -124,29 +131,29 @@ final class Recovery {
 
     /// Lets a task run again that has not got an input.
     ///
-    /// @return false if nothing of this pipeline was missing
-    /// @throws PipelineException if another run would not help
-    boolean repeat(Task task, Recipe recipe, Failure.Threw failure) throws InterruptedException {
+    /// @return its failure instead, if nothing of this pipeline was missing, or it has been tried often enough
+    /// @throws PipelineException if workers cannot reach each other
+    Optional<Failure> repeat(Task task, Recipe recipe, Failure.Threw failure) throws InterruptedException {
         if (task.counts == holders.counts()) {
             holders.count();
             lines = 0;
             if (recipe.inputs().allMatch(each -> each.isStored)) {
                 if (recipe.hasForeignInputs()) {
-                    return false;
+                    return Optional.of(failure);
                 }
                 pauseForNetwork(recipe, failure);
             }
         }
         task.lostRuns += task.call.hasRetries() ? 0 : failure.thrown().attempt() - 1;
         if (task.lostRuns >= LOST_RUNS_MAX || task.spawns >= SPAWNS_MAX) {
-            throw new PipelineException("HYP-PIPE-003 " + recipe.title() + " is not tried again: "
-                    + (task.lostRuns >= LOST_RUNS_MAX
+            String why = (task.lostRuns >= LOST_RUNS_MAX
                             ? task.lostRuns + " workers were lost while they ran it, and it may be the cause"
                             : "its inputs were lost " + task.spawns + " times before it could end")
-                    + "; look at the logs of those workers, or make the calls smaller");
+                    + "; look at the logs of those workers, or make the calls smaller";
+            return Optional.of(new Failure.Incompatible("HYP-PIPE-003", "it is not tried again: " + why, true));
         }
         ready.add(task);
-        return true;
+        return Optional.empty();
     }
 
     /// The values are there, so their reader cannot reach them. The first time, it may have asked a lost worker for a

@@ -5,11 +5,14 @@ import dev.hypha.blobs.internal.kept.Location;
 import dev.hypha.spi.internal.Records;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -103,7 +106,10 @@ final class References {
         if (!replaceAll(values, index -> keys[index], place, replacing)) {
             return map;
         }
-        Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>();
+        @SuppressWarnings("unchecked") // it gets only the keys that it has compared before
+        Map<@Nullable Object, @Nullable Object> copy = map instanceof SortedMap<?, ?> sorted
+                ? new TreeMap<>((Comparator<@Nullable Object>) sorted.comparator())
+                : new LinkedHashMap<>();
         for (int i = 0; i < keys.length; i++) {
             copy.put(keys[i], values[i]);
         }

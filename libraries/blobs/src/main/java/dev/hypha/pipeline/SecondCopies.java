@@ -36,7 +36,9 @@ final class SecondCopies {
 
     /// Makes the copies that are missing, and waits for them.
     void make() throws InterruptedException {
+        long now = System.nanoTime();
         List<Value> wanted = holders.values().stream()
+                .filter(each -> now - each.copyNotBeforeNanos >= 0)
                 .filter(each -> each.isStored && (each.recipe == null || each.isUnique() || each.depth >= DEPTH_MAX))
                 .toList();
         if (wanted.isEmpty()) {
@@ -79,6 +81,8 @@ final class SecondCopies {
         Value value = copy.value;
         if (copy.handle.outcome() instanceof Outcome.Failed<Void>(var _, var failure)) {
             warn(value, failure.message());
+            value.copyNotBeforeNanos = System.nanoTime() + value.copyPause.toNanos();
+            value.copyPause = value.copyPause.multipliedBy(2).plusSeconds(1);
         } else {
             value.foundAt(Stream.concat(value.location.holders().stream(), Stream.of(copy.target))
                     .toList());

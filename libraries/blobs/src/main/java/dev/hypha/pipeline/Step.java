@@ -15,13 +15,13 @@ import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.internal.NodeLog;
+import java.time.Duration;
 import java.util.AbstractCollection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
@@ -39,12 +39,16 @@ final class Step<T> {
     /// While so many tasks wait for values, no further input is read.
     private static final int HELD_MAX = 256;
 
+    /// How often a step that gets outcomes looks for lost copies.
+    private static final Duration COPIES_PERIOD = Duration.ofSeconds(1);
+
     /// What a step needs of its pipeline.
     record Context(
             DistributedRuntime runtime,
             NodeBridge node,
             Holders holders,
             Lineage lineage,
+            SecondCopies copies,
             Locality.Moves moves,
             JoinScope<Object> scope,
             boolean showsProgress) {}
@@ -68,10 +72,16 @@ final class Step<T> {
     /// Those whose values the program has not got yet.
     private final Set<Recipe> unclaimed = new HashSet<>();
 
+    /// Those that may still have to run, and so need their inputs.
+    private final Set<Recipe> open = new HashSet<>();
+
     private final Set<Source> readShuffles = new HashSet<>();
     private Iterator<InputOutcome<Task, Object>> outcomes = Collections.emptyIterator();
     private @Nullable Task next;
     private long read;
+    private long elementsRead;
+    private int unfinished;
+    private long copiedNanos = System.nanoTime();
     private boolean isStopping;
 
     Step(
@@ -86,7 +96,7 @@ final class Step<T> {
         this.function = function;
         this.onFailure = onFailure;
         locality = new Locality(context.runtime, context.holders, context.moves);
-        recovery = new Recovery(context.holders, context.moves);
+        recovery = new Recovery(context.holders, context.moves, open);
     }
 
     /// Lets the step make a value again, although none of its calls reads it.
@@ -96,20 +106,29 @@ final class Step<T> {
 
     <R, E extends Exception> void run(Pipeline.Handler<? super T, ? super R, E> handler)
             throws E, InterruptedException {
+        context.lineage.stepBegins(open);
         try (StepProgress progress = new StepProgress(context.scope, inputs.total(), context.showsProgress)) {
             do {
                 outcomes = context.scope.eachInput(new Tasks(), this::callOf).iterator();
                 while (outcomes.hasNext()) {
                     InputOutcome<Task, Object> ended = outcomes.next();
                     ended(ended.input(), ended.outcome(), progress);
-                    handOn(handler, progress, false);
+                    if (results.mustCommit()) {
+                        var _ = repeatStale(progress);
+                        commit();
+                    }
+                    handOn(handler, progress);
+                    if (System.nanoTime() - copiedNanos > COPIES_PERIOD.toNanos()) {
+                        makeCopies();
+                    }
                 }
                 if (hasTask()) {
                     throw new IllegalStateException("the pipeline was closed during a step");
                 }
             } while (repeatStale(progress));
-            readShuffles.forEach(shuffle -> shuffle.values().forEach(each -> each.wasRead = true));
-            handOn(handler, progress, true);
+            commit();
+            handOn(handler, progress);
+            makeCopies();
             progress.throwIfFailed();
             unclaimed.clear();
         } catch (CancellationException e) {
@@ -120,6 +139,22 @@ final class Step<T> {
         } finally {
             stop();
         }
+    }
+
+    /// From now on, results of the buckets that were read are with the program.
+    private void commit() {
+        results.commit();
+        readShuffles.forEach(Step::markAsRead);
+    }
+
+    private static void markAsRead(Source shuffle) {
+        shuffle.values().forEach(each -> each.wasRead = true);
+    }
+
+    private void makeCopies() throws InterruptedException {
+        context.holders.countAfterLoss();
+        context.copies.make();
+        copiedNanos = System.nanoTime();
     }
 
     // ---- spawning
@@ -160,7 +195,7 @@ final class Step<T> {
         while (next == null && !isStopping) {
             next = recovery.poll().orElse(null);
             if (next == null) {
-                if (recovery.held() >= HELD_MAX || !results.hasRoom() || !inputs.hasNext()) {
+                if (recovery.held() >= HELD_MAX || !results.hasRoom(unfinished) || !inputs.hasNext()) {
                     return false;
                 }
                 recovery.add(taskFor(inputs.next()));
@@ -177,12 +212,18 @@ final class Step<T> {
                     + " pipeline repeats calls whose workers are lost; declare it with"
                     + " @DistributedFunction(idempotent = true), or spawn it in a scope");
         }
-        long index = read++;
-        if (!call.function().declaredOptions().hasKeptValues()) {
-            return new Task(index, input, call, null);
+        Task.Position position = new Task.Position(elementsRead, inputs.sizeOf(input));
+        @Nullable Recipe recipe = null;
+        if (call.function().declaredOptions().hasKeptValues()) {
+            ValueCodec codec = context.node.calls().valuesOf(call.function());
+            recipe = new Recipe(number, position, call, codec, context.lineage::find);
+            open.add(recipe);
         }
-        ValueCodec codec = context.node.calls().valuesOf(call.function());
-        return new Task(index, input, call, new Recipe(number, index, call, codec, context.lineage::find));
+        elementsRead += position.count();
+        unfinished++;
+        Task task = new Task(read++, position, input, call, recipe);
+        results.begin(task);
+        return task;
     }
 
     private Call<Object> callOf(Task task) {
@@ -194,8 +235,8 @@ final class Step<T> {
         }
         task.counts = context.holders.counts();
         task.spawns++;
-        // Readers wait for the network, so a node would start more and more of them, each with its bucket in the heap.
-        if (task.readsBuckets() && !declaresConcurrency(call)) {
+        // They wait for the network and the disk, so a node would start more and more, each with its data in the heap.
+        if (task.recipe != null && !declaresConcurrency(call)) {
             call = call.processors(1);
         }
         return call.hasRetries() ? call : call.retrying(AFTER_LOSS);
@@ -209,44 +250,58 @@ final class Step<T> {
     // ---- outcomes
 
     private void ended(Task task, Outcome<Object> outcome, StepProgress progress) throws InterruptedException {
-        @Nullable Recipe recipe = task.recipe;
-        if (outcome instanceof Outcome.Failed<Object>(var _, Failure.Threw threw)
-                && recipe != null
-                && MissingInput.isCauseOf(threw)
-                && recovery.repeat(task, recipe, threw)) {
-            return;
-        }
-        if (outcome instanceof Outcome.Success<Object>(var result)) {
-            adopt(task, result);
-            recovery.succeeded();
-        }
-        if (!task.hasInput()) {
-            if (outcome instanceof Outcome.Failed<Object>(var _, var failure)) {
-                CallFailedException cause = new CallFailedException(task.call, failure);
-                throw new PipelineException(
-                        "HYP-PIPE-003 a lost result of "
-                                + Objects.requireNonNull(recipe).title() + " cannot be made again: "
-                                + cause.getMessage(),
-                        cause,
-                        List.of());
+        switch (outcome) {
+            case Outcome.Success<Object>(var result) -> {
+                adopt(task, result);
+                recovery.succeeded();
+                finish(task, outcome, progress);
             }
-            recovery.restored(Objects.requireNonNull(recipe));
+            case Outcome.Failed<Object>(var call, Failure.Threw threw)
+            when task.recipe != null && MissingInput.isCauseOf(threw) ->
+                recovery.repeat(task, Objects.requireNonNull(task.recipe), threw)
+                        .ifPresent(failure -> finish(task, new Outcome.Failed<>(call, failure), progress));
+            case Outcome.Failed<Object> _ -> finish(task, outcome, progress);
+        }
+    }
+
+    private void finish(Task task, Outcome<Object> outcome, StepProgress progress) {
+        if (!task.hasInput()) {
+            restored(Objects.requireNonNull(task.recipe), outcome);
+            return;
+        } else if (task.isStale()) {
+            repeat(task);
             return;
         }
-        task.outcome = outcome;
+        unfinished--;
+        task.hasFailed = outcome instanceof Outcome.Failed;
         inputs.ended(task.input);
-        progress.count(task, inputs.sizeOf(task.input));
+        progress.count(task, 1);
         if (outcome instanceof Outcome.Failed<Object>(var _, var failure)) {
-            if (onFailure == OnFailure.CANCEL && !task.isStale()) {
+            if (onFailure == OnFailure.CANCEL) {
                 progress.keep(task, failure);
                 progress.throwIfFailed();
             }
             progress.show(task, failure);
         }
-        if (recipe != null) {
-            recipe.sources().stream().filter(Shuffle.class::isInstance).forEach(readShuffles::add);
+        if (task.recipe != null) {
+            for (Source each : task.recipe.sources()) {
+                if (each instanceof Shuffle && readShuffles.add(each) && results.isCommitted()) {
+                    markAsRead(each);
+                }
+            }
         }
-        results.add(task);
+        results.add(task, outcome);
+    }
+
+    private void restored(Recipe recipe, Outcome<Object> outcome) {
+        if (outcome instanceof Outcome.Failed<Object>(var _, var failure)) {
+            CallFailedException cause = new CallFailedException(recipe.call(), failure);
+            throw new PipelineException(
+                    "HYP-PIPE-003 a lost result of " + recipe.title() + " cannot be made again: " + cause.getMessage(),
+                    cause,
+                    List.of());
+        }
+        recovery.restored(recipe);
     }
 
     private void adopt(Task task, @Nullable Object result) {
@@ -265,10 +320,9 @@ final class Step<T> {
     private boolean repeatStale(StepProgress progress) {
         List<Task> stale = results.takeStale();
         for (Task each : stale) {
-            progress.count(each, -inputs.sizeOf(each.input));
-            release(Objects.requireNonNull(each.recipe));
-            each.recipe.outputs.clear();
-            recovery.add(each);
+            progress.count(each, -1);
+            unfinished++;
+            repeat(each);
         }
         if (!stale.isEmpty()) {
             NodeLog.of(Pipeline.class)
@@ -280,20 +334,26 @@ final class Step<T> {
         return !stale.isEmpty();
     }
 
-    @SuppressWarnings({"unchecked", "NullAway"
-    }) // the task has an input of this step, which may be null, and the result of its call
+    private void repeat(Task stale) {
+        Recipe recipe = Objects.requireNonNull(stale.recipe);
+        release(recipe);
+        recipe.outputs.clear();
+        recovery.add(stale);
+    }
+
+    @SuppressWarnings({"unchecked", "NullAway"}) // an input of this step, which may be null, and the result of its call
     private <R, E extends Exception> void handOn(
-            Pipeline.Handler<? super T, ? super R, E> handler, StepProgress progress, boolean hasEnded)
-            throws E, InterruptedException {
-        for (Optional<Task> each = results.poll(hasEnded); each.isPresent(); each = results.poll(hasEnded)) {
-            Task task = each.get();
-            switch (Objects.requireNonNull(task.outcome)) {
-                case Outcome.Failed<Object>(var _, var failure) -> progress.keep(task, failure);
+            Pipeline.Handler<? super T, ? super R, E> handler, StepProgress progress) throws E, InterruptedException {
+        for (var each = results.poll(); each.isPresent(); each = results.poll()) {
+            OrderedResults.Ended ended = each.get();
+            open.remove(ended.recipe());
+            switch (ended.outcome()) {
+                case Outcome.Failed<Object>(var _, var failure) -> progress.keep(ended.task(), failure);
                 case Outcome.Success<Object>(var result) -> {
                     if (onFailure == OnFailure.GO_ON) {
-                        unclaimed.remove(task.recipe);
+                        unclaimed.remove(ended.recipe());
                     }
-                    handler.accept((T) task.input, (R) result);
+                    handler.accept((T) ended.input(), (R) result);
                 }
             }
         }
@@ -304,6 +364,7 @@ final class Step<T> {
     /// Cancels what still runs, and ends the values that the program will never get.
     private void stop() {
         isStopping = true;
+        context.lineage.stepEnded();
         context.scope.running().forEach(JoinHandle::cancel);
         boolean wasInterrupted = Thread.interrupted();
         while (true) {

@@ -46,9 +46,10 @@ final class StepProgress implements AutoCloseable {
                 scope.running());
     }
 
-    /// @param inputs negative if a task runs again
-    void count(Task task, int inputs) {
-        (task.outcome instanceof Outcome.Failed ? failed : succeeded).addAndGet(inputs);
+    /// @param sign -1 if a task runs again
+    void count(Task task, int sign) {
+        int inputs = task.position.count();
+        (task.hasFailed ? failed : succeeded).addAndGet((long) sign * inputs);
         if (inputs > inputsPerCall) {
             inputsPerCall = inputs;
         }

@@ -1,17 +1,26 @@
 package dev.hypha.pipeline;
 
 import dev.hypha.Call;
-import dev.hypha.Outcome;
-import dev.hypha.spi.internal.CallName;
 import org.jspecify.annotations.Nullable;
 
 /// One call of a step, through all the times that it is spawned: for one of its inputs, or to make a value again.
 final class Task {
     private static final long NO_INPUT = -1;
 
-    /// The position of its input, from 0.
+    /// Which of the user's inputs a call has: one, or those of a chunk.
+    ///
+    /// @param first from 0
+    record Position(long first, int count) {
+        @Override
+        public String toString() {
+            return count == 1 ? "input " + (first + 1) : "inputs " + (first + 1) + " to " + (first + count);
+        }
+    }
+
+    /// Its place in the order of the step's calls, from 0.
     final long index;
 
+    final Position position;
     final @Nullable Object input;
 
     /// As the program has given it.
@@ -30,18 +39,18 @@ final class Task {
     /// How many of its runs have ended with their workers.
     int lostRuns;
 
-    @Nullable
-    Outcome<Object> outcome;
+    boolean hasFailed;
 
-    Task(long index, @Nullable Object input, Call<Object> call, @Nullable Recipe recipe) {
+    Task(long index, Position position, @Nullable Object input, Call<Object> call, @Nullable Recipe recipe) {
         this.index = index;
+        this.position = position;
         this.input = input;
         this.call = call;
         this.recipe = recipe;
     }
 
     static Task repeating(Recipe recipe) {
-        return new Task(NO_INPUT, null, recipe.call(), recipe);
+        return new Task(NO_INPUT, new Position(0, 0), null, recipe.call(), recipe);
     }
 
     boolean hasInput() {
@@ -57,10 +66,7 @@ final class Task {
         return recipe != null && recipe.readsBuckets() && version != recipe.versionOfInputs();
     }
 
-    /// Tells a user which input it has, without any that could be a secret.
     String name() {
-        return call.name()
-                .orElseGet(() -> "input " + (index + 1)
-                        + new CallName(call).text().map(text -> ": " + text).orElse(""));
+        return new CallTitle(call, position).input();
     }
 }

@@ -2,6 +2,7 @@ package dev.hypha.pipeline;
 
 import dev.hypha.NodeId;
 import dev.hypha.blobs.internal.kept.Location;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ final class Value extends Source {
     final long step;
 
     /// Its call, for messages.
-    final String title;
+    final CallTitle title;
 
     /// Its holders are the last known ones, also if it [is not stored][#isStored]. Renewals read it too.
     volatile Location location;
@@ -37,6 +38,11 @@ final class Value extends Source {
 
     /// Whether calls on all workers read the object, as they do a model.
     boolean isCommon;
+
+    /// After a second copy has failed, the next try waits longer each time.
+    long copyNotBeforeNanos = System.nanoTime();
+
+    Duration copyPause = Duration.ZERO;
 
     Value(Location location, Recipe recipe) {
         super(location.name());

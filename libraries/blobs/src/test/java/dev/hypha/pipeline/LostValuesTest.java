@@ -117,7 +117,8 @@ class LostValuesTest {
         assertHas(
                 assertThrows(PipelineException.class, () -> pipeline.get(text)),
                 "HYP-PIPE-003",
-                "read [input 1] cannot be made again",
+                "read [input 1: file=",
+                "cannot be made again",
                 file.toString());
     }
 
@@ -175,6 +176,19 @@ class LostValuesTest {
     }
 
     @Test
+    void theGoodResultsOfAFailedBatchHaveTheirSecondCopies() throws Exception {
+        List<Kept<long[]>> samples = new ArrayList<>();
+        assertThrows(
+                PipelineException.class,
+                () -> pipeline.forEach(List.of(SIZE, SIZE, SIZE, -1), StepsCalls::draw, (_, it) -> samples.add(it)));
+        long first = pipeline.get(samples.getFirst())[0];
+
+        cluster.replace("node-1");
+
+        assertEquals(first, pipeline.get(samples.getFirst())[0]);
+    }
+
+    @Test
     void aCallThatKillsEachOfItsWorkersIsGivenUp() throws Exception {
         List<Kept<long[]>> parts = load(1);
         Steps.watch((function, node) -> {
@@ -183,8 +197,10 @@ class LostValuesTest {
             }
         });
 
-        assertHas(
-                assertThrows(PipelineException.class, () -> pipeline.map(parts, StepsCalls::sum)), "lost", "Steps.sum");
+        PipelineException thrown = assertThrows(PipelineException.class, () -> pipeline.map(parts, StepsCalls::sum));
+
+        assertHas(thrown, "lost", "Steps.sum");
+        assertEquals(parts.getFirst(), thrown.failedInputs().getFirst().input());
     }
 
     @Test

@@ -6,31 +6,42 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
 import dev.hypha.Outcome;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OrderedResultsTest {
+    private final OrderedResults results = new OrderedResults(100_000);
+
     @SuppressWarnings("unchecked") // the call never runs
-    private static Task ended(long index, Object result) {
-        Task task = new Task(index, null, (Call<Object>) (Call<?>) StepsCalls.square(0), null);
-        task.outcome = new Outcome.Success<>(result);
-        return task;
+    private void add(long index, List<Integer> input, Object result) {
+        Call<Object> call = (Call<Object>) (Call<?>) StepsCalls.squares(input);
+        results.add(new Task(index, new Task.Position(index, 1), input, call, null), new Outcome.Success<>(result));
     }
 
     @Test
-    void resultsThatWaitForASlowCallStopFurtherInputs() {
-        OrderedResults results = new OrderedResults(100_000);
-        results.add(ended(2, new byte[60_000]));
-        assertTrue(results.hasRoom());
-        results.add(ended(1, new byte[60_000]));
-        assertFalse(results.hasRoom());
-        assertEquals(Optional.empty(), results.poll(false));
+    void inputsAndResultsThatWaitForASlowCallStopFurtherInputs() {
+        add(2, List.of(), new byte[60_000]);
+        assertTrue(results.hasRoom(1));
+        add(1, Steps.upTo(3000), "large input");
+        assertFalse(results.hasRoom(1));
+        assertEquals(Optional.empty(), results.poll());
 
-        results.add(ended(0, "slow"));
+        add(0, List.of(), "slow");
 
-        for (long index = 0; index < 3; index++) {
-            assertEquals(index, results.poll(false).orElseThrow().index);
-        }
-        assertTrue(results.hasRoom());
+        assertEquals("slow", results.poll().orElseThrow().outcome().orThrow());
+        assertEquals("large input", results.poll().orElseThrow().outcome().orThrow());
+        assertTrue(results.hasRoom(1));
+    }
+
+    @Test
+    void largeResultsLimitTheCallsThatRun() {
+        assertTrue(results.hasRoom(1000));
+
+        add(0, List.of(), new byte[60_000]);
+        assertTrue(results.poll().isPresent());
+
+        assertTrue(results.hasRoom(3));
+        assertFalse(results.hasRoom(4));
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,10 +23,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -234,6 +237,11 @@ abstract class PipelineContract {
         assertHas(
                 assertThrows(PipelineException.class, () -> pipeline.mapInChunks(List.of(1, -1), StepsCalls::squares)),
                 "has returned 1 results for a chunk of 2 inputs");
+        assertHas(
+                assertThrows(
+                        PipelineException.class,
+                        () -> pipeline.mapInChunks(Arrays.asList(1, null, 3), StepsCalls::squares)),
+                "[inputs 1 to 3]");
     }
 
     // ---- kept objects
@@ -286,7 +294,7 @@ abstract class PipelineContract {
         Await.value(this::storedBytes, bytes -> bytes == 0);
         assertHas(
                 assertThrows(IllegalStateException.class, () -> pipeline.map(parts, StepsCalls::sum)),
-                "load [input 1] was released");
+                "load [input 1: part=0 size=100] was released");
     }
 
     @Test
@@ -295,6 +303,45 @@ abstract class PipelineContract {
             pipeline.release(List.of(part));
             Await.value(this::storedBytes, bytes -> bytes == 0);
         });
+    }
+
+    @Test
+    void aValueThatWasPassedOnOutlastsTheReleaseOfItsFirstReference() throws Exception {
+        List<Kept<long[]>> parts = load(1);
+        Kept<long[]> passed =
+                pipeline.map(List.of(parts), StepsCalls::passOn).getFirst().orElseThrow();
+        Map<String, Kept<long[]>> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        byName.put("ODD", passed);
+
+        pipeline.release(parts);
+
+        assertEquals(List.of(sumOf(1)), pipeline.map(List.of(byName), StepsCalls::sumOfOdd));
+        assertEquals(1, Steps.runs("load"));
+    }
+
+    @Test
+    void aLoopWithinAHandlerEndsWhatItReleases() throws Exception {
+        pipeline.forEach(upTo(1), StepsCalls::square, (_, _) -> {
+            List<Bucket<String>> buckets = pipeline.shuffle(upTo(2), part -> StepsCalls.split(part, 10, 2));
+            pipeline.release(buckets);
+            Await.value(this::storedBytes, bytes -> bytes == 0);
+        });
+    }
+
+    @Test
+    @Tag("large")
+    void resultsOfBucketsThatDoNotFitTheHeapAreHandedOnBeforeTheStepEnds() throws Exception {
+        int bytes = 4 << 20;
+        int count = (int) (Runtime.getRuntime().maxMemory() / 8 / bytes) + 1;
+        List<Bucket<String>> buckets = pipeline.shuffle(upTo(1), part -> StepsCalls.split(part, 0, 4 * count));
+
+        IOException thrown = assertThrows(
+                IOException.class,
+                () -> pipeline.forEach(buckets, bucket -> StepsCalls.fill(bucket, bytes), (_, _) -> {
+                    throw new IOException("after " + Steps.runs("fill"));
+                }));
+
+        assertNotEquals("after " + buckets.size(), thrown.getMessage());
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
@@ -157,6 +158,11 @@ final class Steps {
     }
 
     @DistributedFunction(idempotent = true)
+    static long sumOfOdd(Map<String, Kept<long[]>> parts) {
+        return LongStream.of(Objects.requireNonNull(parts.get("odd")).get()).sum();
+    }
+
+    @DistributedFunction(idempotent = true)
     static long sum(Kept<long[]> numbers) throws InterruptedException {
         running("sum");
         return LongStream.of(numbers.get()).sum();
@@ -265,6 +271,12 @@ final class Steps {
     static Buckets<Long> rotate(Bucket<Long> bucket, int buckets) throws InterruptedException {
         running("rotate");
         return Buckets.numbered(bucket.stream().map(each -> each + 1), each -> Math.floorMod(each, buckets), buckets);
+    }
+
+    @DistributedFunction(idempotent = true)
+    static byte[] fill(Bucket<String> bucket, int bytes) throws InterruptedException {
+        running("fill");
+        return new byte[bytes + (int) bucket.stream().count()];
     }
 
     /// Fills one array again and again, as a reader of files may.

@@ -24,7 +24,8 @@ public final class BucketWriter implements AutoCloseable {
     private final ValueStore store;
     private final ValueCodec codec;
     private final Runnable checkCancelled;
-    private final ValueHasher hasher;
+    private final ValueHasher keys;
+    private final ValueHasher elements;
     private final ValueDisk.Draft file;
     private final WireWriter out;
     private final List<List<@Nullable Object>> buckets;
@@ -40,7 +41,8 @@ public final class BucketWriter implements AutoCloseable {
         this.checkCancelled = checkCancelled;
         this.store = store;
         this.codec = codec;
-        hasher = new ValueHasher(codec);
+        keys = ValueHasher.ofKeys(codec);
+        elements = ValueHasher.ofValues(codec);
         out = new WireWriter(codec, ByteBuffer.allocate(BLOCK_BYTES));
         buckets = Stream.<List<@Nullable Object>>generate(ArrayList::new)
                 .limit(count)
@@ -51,14 +53,14 @@ public final class BucketWriter implements AutoCloseable {
 
     /// The bucket of a key.
     public int bucketOf(@Nullable Object key) {
-        return (int) Math.unsignedMultiplyHigh(hasher.hash(key), buckets.size());
+        return (int) Math.unsignedMultiplyHigh(keys.hash(key), buckets.size());
     }
 
     /// Takes the element as it is now.
     public void add(int bucket, @Nullable Object element) {
-        checksum += ValueHasher.mix(hasher.hash(element) + bucket); // a sum, because the order does not count
+        checksum += ValueHasher.mix(elements.hash(element) + bucket); // a sum, because the order does not count
         buckets.get(bucket).add(element instanceof String ? element : codec.copy(element));
-        long bytes = ELEMENT_BYTES + (long) hasher.lastBytes();
+        long bytes = ELEMENT_BYTES + (element instanceof String text ? text.length() : ObjectSizes.estimate(element));
         runBytes += bytes;
         if (blockBytes[bucket] + bytes >= BLOCK_BYTES || runBytes >= RUN_BYTES) {
             checkCancelled.run();

@@ -1,5 +1,6 @@
 package dev.hypha.blobs.internal.kept;
 
+import dev.hypha.DataFile;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
@@ -23,6 +24,7 @@ public final class ObjectSizes {
     /// For an entry of a set or a map, and for an object of the JDK.
     private static final int NODE = 40;
 
+    private static final int FILE = 400;
     private static final int SAMPLES_AT_TOP = 128;
     private static final int DEPTH_MAX = 64;
     private static final int VISITS_MAX = 200_000;
@@ -81,6 +83,7 @@ public final class ObjectSizes {
             case Map<?, ?> map ->
                 elements(map.keySet(), NODE, samples, depth) + elements(map.values(), 0, samples, depth);
             case Optional<?> optional -> HEADER + of(optional.orElse(null), samples, depth + 1);
+            case DataFile _ -> FILE; // which leads to all files of its scope
             case BitSet bits -> NODE + bits.size() / (double) Byte.SIZE;
             case ByteBuffer buffer -> NODE + buffer.capacity();
             case BigInteger number -> NODE + number.bitLength() / (double) Byte.SIZE;
@@ -89,7 +92,12 @@ public final class ObjectSizes {
     }
 
     private static boolean isLatin1(String text) {
-        return text.chars().limit(CHARS_SAMPLED).allMatch(each -> each <= LATIN_1_MAX);
+        for (int i = Math.min(text.length(), CHARS_SAMPLED) - 1; i >= 0; i--) {
+            if (text.charAt(i) > LATIN_1_MAX) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static double ofArray(double bytes) {

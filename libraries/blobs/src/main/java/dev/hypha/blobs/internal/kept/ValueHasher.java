@@ -5,6 +5,8 @@ import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +19,19 @@ public final class ValueHasher {
     private final CanonicalValues canonical;
     private final WireWriter out;
     private final CRC32C crc = new CRC32C();
-    private int lastBytes;
 
-    public ValueHasher(ValueCodec values) {
-        canonical = new CanonicalValues(new Leaves(values.forStore((_, _) -> {})), _ -> true);
+    /// For any value that can be sent. Equal objects of a class that is no record may have different hashes.
+    public static ValueHasher ofValues(ValueCodec values) {
+        return new ValueHasher(values, false);
+    }
+
+    /// Refuses such objects.
+    static ValueHasher ofKeys(ValueCodec values) {
+        return new ValueHasher(values, true);
+    }
+
+    private ValueHasher(ValueCodec values, boolean isForKeys) {
+        canonical = new CanonicalValues(new Leaves(values.forStore((_, _) -> {}), isForKeys), _ -> true);
         out = new WireWriter(canonical, ByteBuffer.allocate(FIRST_BYTES));
     }
 
@@ -29,23 +40,15 @@ public final class ValueHasher {
     /// @throws dev.hypha.spi.WireException if it contains an object that could not be sent
     public long hash(@Nullable Object value) {
         if (value instanceof String text) {
-            lastBytes = text.length();
             return mix(text.hashCode()); // which Java defines by the characters
         } else if (isWholeNumber(value)) {
-            lastBytes = Long.BYTES;
             return mix(((Number) Objects.requireNonNull(value)).longValue());
         }
         out.buffer().clear();
         canonical.write(value, out);
-        lastBytes = out.buffer().position();
         crc.reset();
-        crc.update(out.buffer().array(), 0, lastBytes);
+        crc.update(out.buffer().array(), 0, out.buffer().position());
         return mix(crc.getValue());
-    }
-
-    /// About the bytes that the last value takes when it is encoded.
-    int lastBytes() {
-        return lastBytes;
     }
 
     /// They are equal whatever their width, so that two shuffles agree if one has an `int` and the other a `long`.
@@ -62,7 +65,7 @@ public final class ValueHasher {
     }
 
     /// Writes the usual fields of keys without the codec, which takes several times as long.
-    private record Leaves(ValueCodec others) implements ValueCodec {
+    private record Leaves(ValueCodec others, boolean isForKeys) implements ValueCodec {
         @Override
         public void write(@Nullable Object value, WireWriter out) {
             switch (value) {
@@ -76,8 +79,20 @@ public final class ValueHasher {
                 case int[] numbers -> out.writeInts(numbers);
                 case long[] numbers -> out.writeLongs(numbers);
                 case double[] numbers -> out.writeDoubles(numbers);
+                case Object other
+                when isForKeys && !isValueOfJdk(other) ->
+                    throw new IllegalArgumentException(
+                            "HYP-PIPE-005 a " + other.getClass().getName() + " cannot be"
+                                    + " the key of a bucket or a part of one, because equal ones may be encoded differently;"
+                                    + " use a string, or a record of its fields");
                 default -> others.write(value, out);
             }
+        }
+
+        /// The collections that come here have a comparator, or are queues.
+        private static boolean isValueOfJdk(Object value) {
+            return (value.getClass().isArray() || value.getClass().getName().startsWith("java."))
+                    && !(value instanceof Collection || value instanceof Map);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.hypha.blobs.internal.kept;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -10,6 +11,7 @@ import dev.hypha.spi.ValueCodec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayDeque;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,7 +56,7 @@ class PipelineFormatsTest {
 
     @Test
     void keysHaveTheSameHashInEveryJvm() {
-        ValueHasher hasher = new ValueHasher(codec);
+        ValueHasher hasher = ValueHasher.ofKeys(codec);
         Key key = new Key(Colour.GREEN, new byte[] {1, 2}, Set.of(Colour.RED, Colour.GREEN));
         Key equal = new Key(Colour.GREEN, new byte[] {1, 2}, new LinkedHashSet<>(List.of(Colour.GREEN, Colour.RED)));
 
@@ -65,6 +67,10 @@ class PipelineFormatsTest {
                         .collect(Collectors.joining(" ")));
         assertEquals(hasher.hash(key), hasher.hash(equal));
         assertEquals(hasher.hash(7), hasher.hash(7L));
+        for (Object unclear : List.of(new Object() {}, List.of(new ArrayDeque<>()))) {
+            assertHas(
+                    assertThrows(IllegalArgumentException.class, () -> hasher.hash(unclear)), "a record of its fields");
+        }
     }
 
     @Test
