@@ -973,6 +973,7 @@
       <modules>
         <module>bench/ledger</module>
         <module>bench/peers</module>
+        <module>bench/spark</module>
       </modules>
     </profile>
 

@@ -304,6 +304,7 @@
               <java>
                 <includes>
                   <include>peers/src/*/java/**/*.java</include>
+                  <include>spark/src/*/java/**/*.java</include>
                   <include>src/*/java/**/*.java</include>
                 </includes>
               </java>

@@ -199,6 +199,9 @@ batches in turns with the jars of a release, such as 19e2b4a; that SYSTEM is hyp
   batches [--peers] [SYSTEM...]
               batches that compute on two workers of one core each, against a pool of two threads and Hazelcast's
               executor; a SYSTEM is hypha or hazelcast
+  shapes [--peers] [JOB...] [SYSTEM...]
+              pipelines under hypha run, against one thread and Spark's standalone cluster; a JOB is elements, kmeans or
+              distinct, and a SYSTEM is hypha, thread or spark
   network [--peers] [--relay] [SYSTEM...]
               batches on three hosts at round trips of 1 ms and 80 ms, against the ideal time and Hazelcast's executor;
               a SYSTEM is hypha, hypha:scope or hazelcast; without root, or with --relay, the hosts are on loopback

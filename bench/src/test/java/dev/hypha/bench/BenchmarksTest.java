@@ -151,6 +151,14 @@ class BenchmarksTest {
 
     @Test
     @Tag("long")
+    void pipelinesGiveTheResultsOfOneThread() throws Exception {
+        Path archive = Checkout.file("distribution/target/hypha/bin/hypha");
+        assumeTrue(Files.exists(archive), "needs the archive of the module distribution");
+        check("dev.hypha.bench.shapes.ShapeSpeed", "warm / one thread", "-Dhypha.bench.command=" + archive);
+    }
+
+    @Test
+    @Tag("long")
     void aStreamFromABucketIsRight() throws Exception {
         assumeTrue(LocalS3.isInstalled(), LocalS3.MISSING);
         check("dev.hypha.bench.files.BucketSpeed", "one large file");

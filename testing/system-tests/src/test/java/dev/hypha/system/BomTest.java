@@ -27,6 +27,7 @@ class BomTest {
             "distribution",
             "bench",
             "peers",
+            "spark",
             "compatibility",
             "bom");
 
