@@ -146,4 +146,61 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- As the parent's profile of this name. The scripts are in no folder of sources. -->
+    <profile>
+      <id>checks-on-25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <configuration>
+              <java combine.self="override">
+                <includes>
+                  <include>src/main/java/**/*.java</include>
+                  <include>src/test/java/**/*.java</include>
+                  <include>scripts/*.java</include>
+                </includes>
+                <!-- The formatter cannot read `import module`, so it gets an ordinary import that sorts first. -->
+                <replaceRegex>
+                  <name>hide imports of modules</name>
+                  <searchRegex>^import module ([\w.]+);</searchRegex>
+                  <replacement>import _module.$1.*;</replacement>
+                </replaceRegex>
+                <!-- It would also put a space into `//DEPS`. -->
+                <replaceRegex>
+                  <name>hide dependencies</name>
+                  <searchRegex>^//DEPS\b</searchRegex>
+                  <replacement>// _DEPS</replacement>
+                </replaceRegex>
+                <palantirJavaFormat>
+                  <version>${palantir-java-format.version}</version>
+                  <formatJavadoc>false</formatJavadoc>
+                </palantirJavaFormat>
+                <removeUnusedImports/>
+                <replaceRegex>
+                  <name>restore dependencies</name>
+                  <searchRegex>^// _DEPS\b</searchRegex>
+                  <replacement>//DEPS</replacement>
+                </replaceRegex>
+                <replaceRegex>
+                  <name>restore imports of modules</name>
+                  <searchRegex>^import _module\.([\w.]+)\.\*;</searchRegex>
+                  <replacement>import module $1;</replacement>
+                </replaceRegex>
+              </java>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

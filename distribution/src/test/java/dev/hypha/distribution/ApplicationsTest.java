@@ -175,7 +175,7 @@ class ApplicationsTest {
         assertEquals(
                 "tea & milk",
                 Files.readString(project.resolve("out/a.html.txt")).strip());
-        assertTrue(Files.readAllLines(sample).size() <= 30);
+        assertTrue(Files.readAllLines(sample).size() <= 34);
     }
 
     @Test

@@ -36,7 +36,7 @@ class ThumbnailsTest extends RunFixture {
         SshServer one = host("big-1", "touch ../here; until [ -e ../../big-2/here ]; do sleep 0.1; done");
         SshServer two = host("big-2", "touch ../here; until [ -e ../../big-1/here ]; do sleep 0.1; done");
         // The caller waits when it writes to this pipe, so the batch cannot end before the kill. It is the last
-        // photo's, because calls end in any order: one host may finish its share before the other has begun.
+        // photo's, so that all others are written before.
         Path pipe = Files.createDirectory(folder.resolve("out")).resolve(photos.getLast() + ".jpg");
         Programs.run("mkfifo", pipe);
 
@@ -57,7 +57,7 @@ class ThumbnailsTest extends RunFixture {
         String output = runOn("big-1,big-2", SAMPLE, "in", "out").endsWith(1);
 
         System.out.println(first.output() + "\n" + output);
-        assertHas(output, " remembered", "in/notes.txt: ", "not an image", "in/film.mp4: ", "2 threw");
+        assertHas(output, " remembered", "\nnotes.txt: ", "not an image", "\nfilm.mp4: ", "2 threw");
         assertFalse(output.contains("sending") || output.contains("WARN"), output);
         run("--workers", 1, program("PlainLoop.java"), SAMPLE, "in", "plain").endsWith(0);
         for (String each : photos) {
@@ -70,7 +70,7 @@ class ThumbnailsTest extends RunFixture {
         two.assertClean();
     }
 
-    /// Returns their names in the order in which the sample finds them.
+    /// Returns their names in the order in which the sample writes their thumbnails.
     private List<String> drawPhotos() throws IOException {
         Path in = Files.createDirectory(folder.resolve("in"));
         Random random = new Random(Trial.SEED);
@@ -84,7 +84,7 @@ class ThumbnailsTest extends RunFixture {
             String format = i % 10 == 0 ? "png" : "jpg";
             ImageIO.write(image, format, in.resolve("photo " + i + "." + format).toFile());
         }
-        List<String> photos = namesIn("in");
+        List<String> photos = namesIn("in").stream().sorted().toList();
         Files.writeString(in.resolve("notes.txt"), "buy film");
         try (RandomAccessFile film = new RandomAccessFile(in.resolve("film.mp4").toFile(), "rw")) {
             film.setLength(Trial.size(70, 3_000) * 1_000_000L);

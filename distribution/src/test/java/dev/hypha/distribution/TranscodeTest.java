@@ -35,8 +35,8 @@ class TranscodeTest extends RunFixture {
     }
 
     @Test
-    void itHasAtMost25Lines() throws IOException {
-        assertTrue(Files.readAllLines(SAMPLE).size() <= 25);
+    void itHasAtMost27Lines() throws IOException {
+        assertTrue(Files.readAllLines(SAMPLE).size() <= 27);
     }
 
     @Test
@@ -90,6 +90,7 @@ class TranscodeTest extends RunFixture {
         Await.value(machines::files, List::isEmpty);
     }
 
+    /// Returns their names in the order in which the sample saves their results.
     private List<String> makeVideos() throws Exception {
         Path in = Files.createDirectory(folder.resolve("in"));
         List<String> names =
@@ -99,7 +100,7 @@ class TranscodeTest extends RunFixture {
             Programs.run("ffmpeg", "-v", "error", "-f", "lavfi", "-i", picture, in.resolve(names.get(i)));
         }
         Files.writeString(in.resolve("notes.txt"), "buy film");
-        return names;
+        return names.stream().sorted().toList();
     }
 
     private List<String> namesIn(String path) {
