@@ -3,6 +3,8 @@ import dev.hypha.*;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.blobs.Share;
 import dev.hypha.blobs.Sharing;
+import dev.hypha.pipeline.Kept;
+import dev.hypha.pipeline.Pipeline;
 
 /// Does what the lines of its input say, on workers that come and go. It is compiled with the sample Thumbnails.
 class Errands {
@@ -86,17 +88,27 @@ class Errands {
         return number;
     }
 
+    /// Differs if it is made again.
+    @DistributedFunction(idempotent = true)
+    static Kept<String> keepToken() {
+        return Kept.of(UUID.randomUUID().toString());
+    }
+
     final DistributedRuntime runtime;
+    final Pipeline pipeline;
+    Kept<String> token;
     JoinHandle<Integer> held;
     FutureTask<String> batch;
 
-    Errands(DistributedRuntime runtime) {
+    Errands(DistributedRuntime runtime, Pipeline pipeline) {
         this.runtime = runtime;
+        this.pipeline = pipeline;
     }
 
     public static void main(String[] arguments) throws Exception {
-        try (DistributedRuntime runtime = DistributedRuntime.open()) {
-            Errands errands = new Errands(runtime);
+        try (DistributedRuntime runtime = DistributedRuntime.open();
+                Pipeline pipeline = Pipeline.on(runtime).showProgress(false)) {
+            Errands errands = new Errands(runtime, pipeline);
             for (String line = IO.readln(); line != null; line = IO.readln()) {
                 System.out.println(line + " -> " + errands.answer(line.split(" ")));
             }
@@ -120,6 +132,8 @@ class Errands {
             case "thumbnails" -> thumbnails(new File(words[1]).listFiles(), Path.of(words[2]));
             case "plain-loop" -> plainLoop(new File(words[1]).listFiles(), Path.of(words[2]));
             case "share" -> share(Integer.parseInt(words[1]));
+            case "keep" -> keepOn(new NodeId(words[1]));
+            case "kept" -> pipeline.get(token);
             case "hold-once" -> held = runtime.spawn(ErrandsCalls.holdOnce());
             case "begin-batch" -> beginBatch();
             case "release" -> {
@@ -152,14 +166,16 @@ class Errands {
         return results;
     }
 
-    int thumbnails(File[] photos, Path out) throws IOException {
+    int thumbnails(File[] photos, Path out) throws IOException, InterruptedException {
         Files.createDirectories(out);
-        try (JoinScope<byte[]> scope = runtime.scope()) {
-            for (var photo : scope.eachInput(List.of(photos), Thumbnails::callFor)) {
-                Files.write(out.resolve(photo.input().getName()), photo.outcome().orThrow());
-            }
-        }
+        pipeline.forEach(
+                List.of(photos), Thumbnails::callFor, (photo, jpeg) -> Files.write(out.resolve(photo.getName()), jpeg));
         return photos.length;
+    }
+
+    String keepOn(NodeId worker) throws InterruptedException {
+        token = pipeline.map(List.of(worker), it -> ErrandsCalls.keepToken().on(Placement.onNode(it))).getFirst();
+        return pipeline.get(token);
     }
 
     int plainLoop(File[] photos, Path out) throws IOException {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.Trial;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +81,40 @@ abstract class HostsSuite extends HostsFixture {
         finish(errands);
         assertEquals(1, linesWith(errands, "HYP-LAUNCH-010"), errands::output);
         assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("long")
+    void hostsRunTheSamplesWithSeveralSteps() throws Exception {
+        PipelineSamples samples = new PipelineSamples(folder);
+
+        samples.assertCentresAreRight(startOnBoth(PipelineSamples.K_MEANS, "in", PipelineSamples.CLUSTERS));
+        samples.assertDistinctLinesAreRight(startOnBoth(PipelineSamples.DISTINCT, "in", "out"));
+
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("long")
+    void hostsThatCannotReachEachOtherRunKMeansAndAShuffleIsRightOrSaysSo() throws Exception {
+        blockBetweenHosts();
+        PipelineSamples samples = new PipelineSamples(folder);
+
+        samples.assertCentresAreRight(startOnBoth(PipelineSamples.K_MEANS, "in", PipelineSamples.CLUSTERS));
+
+        ChildJvm distinct = startOnBoth(PipelineSamples.DISTINCT, "in", "out");
+        Await.until(distinct::output, () -> !distinct.process().isAlive());
+        if (distinct.awaitExit() == 0) {
+            samples.assertDistinctLinesAreRight(distinct);
+        } else {
+            assertHas(distinct.endsWith(1), "HYP-PIPE-004");
+        }
+        assertNothingIsLeft();
+    }
+
+    /// A program waits for each worker that has a label of its own, so it cannot end on the first of two.
+    private ChildJvm startOnBoth(Object... words) throws IOException {
+        return start(2, join(words, "--label=" + worker(1) + ":side=left", "--label=" + worker(2) + ":side=right"));
     }
 
     @Test

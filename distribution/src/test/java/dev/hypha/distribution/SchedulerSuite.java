@@ -89,6 +89,23 @@ abstract class SchedulerSuite extends HostsSuite {
         assertNothingIsLeft();
     }
 
+    /// The holder is idle for longer than the other worker, and the last worker always stays.
+    @Test
+    @Tag("long")
+    void hostsThatHoldKeptValuesAreNotGivenBack() throws Exception {
+        ChildJvm errands = errandsOnAll(2, "--idle-timeout=10s");
+        String holder = ask(errands, "keep " + worker(2));
+        ask(errands, "on " + worker(1));
+
+        errands.await("giving back 1 worker");
+        Await.value(this::machines, count -> count == 1);
+
+        assertEquals(times(1, worker(2)), ask(errands, "selecting !none"));
+        assertEquals(holder, ask(errands, "kept"));
+        assertFalse(finish(errands).matches("(?s).*(is lost|HYP-PIPE-001).*"), errands::output);
+        assertNothingIsLeft();
+    }
+
     static void awaitStartsOfTheHeldCall(ChildJvm errands, int starts) {
         Await.until(
                 () -> "start " + starts + " of the held call in:\n" + errands.output(),

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
 import dev.hypha.Outcome;
+import dev.hypha.blobs.internal.kept.BucketSources;
+import dev.hypha.codec.CatalogueSet;
+import dev.hypha.codec.ForyCodec;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -43,5 +46,24 @@ class OrderedResultsTest {
 
         assertTrue(results.hasRoom(3));
         assertFalse(results.hasRoom(4));
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // the call never runs
+    void resultsOfBucketsWaitUntilTheyHaveNoRoomLeft() {
+        Bucket<String> bucket = new Bucket<>(0, BucketSources.keyOfName("of another pipeline"));
+        Call<Object> call = (Call<Object>) (Call<?>) StepsCalls.lines(bucket);
+        Task.Position position = new Task.Position(0, 1);
+        Recipe recipe = new Recipe(1, position, call, new ForyCodec(CatalogueSet.of()), _ -> Optional.empty());
+
+        for (int index = 0; index < 2; index++) {
+            assertFalse(results.mustCommit());
+            results.add(new Task(index, position, bucket, call, recipe), new Outcome.Success<>(new byte[60_000]));
+            assertEquals(Optional.empty(), results.poll());
+        }
+
+        assertTrue(results.mustCommit());
+        results.commit();
+        assertTrue(results.poll().isPresent());
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -326,22 +325,6 @@ abstract class PipelineContract {
             pipeline.release(buckets);
             Await.value(this::storedBytes, bytes -> bytes == 0);
         });
-    }
-
-    @Test
-    @Tag("large")
-    void resultsOfBucketsThatDoNotFitTheHeapAreHandedOnBeforeTheStepEnds() throws Exception {
-        int bytes = 4 << 20;
-        int count = (int) (Runtime.getRuntime().maxMemory() / 8 / bytes) + 1;
-        List<Bucket<String>> buckets = pipeline.shuffle(upTo(1), part -> StepsCalls.split(part, 0, 4 * count));
-
-        IOException thrown = assertThrows(
-                IOException.class,
-                () -> pipeline.forEach(buckets, bucket -> StepsCalls.fill(bucket, bytes), (_, _) -> {
-                    throw new IOException("after " + Steps.runs("fill"));
-                }));
-
-        assertNotEquals("after " + buckets.size(), thrown.getMessage());
     }
 
     @Test

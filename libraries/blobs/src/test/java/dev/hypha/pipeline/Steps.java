@@ -273,12 +273,6 @@ final class Steps {
         return Buckets.numbered(bucket.stream().map(each -> each + 1), each -> Math.floorMod(each, buckets), buckets);
     }
 
-    @DistributedFunction(idempotent = true)
-    static byte[] fill(Bucket<String> bucket, int bytes) throws InterruptedException {
-        running("fill");
-        return new byte[bytes + (int) bucket.stream().count()];
-    }
-
     /// Fills one array again and again, as a reader of files may.
     @DistributedFunction(idempotent = true)
     static Buckets<Tag> tags(int count) {
