@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /// Checks the invariants that need exact times, which only a simulation has.
 final class TimeChecker {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
+    private static final int FAILURES_TO_SKIP = 3;
 
     private final Trace trace = Scheduler.current().trace();
     private final long now = System.nanoTime();
@@ -94,20 +95,36 @@ final class TimeChecker {
         }
     }
 
+    /// A failure for which its node may be blamed needs no pause, and does not lengthen the later ones.
     private void checkRetryPauses(CallHistory call) {
+        int excused = 0;
         for (CallEvent thrown : call.all(Kind.THROWS)) {
-            long earliest = thrown.nanos()
-                    + call.plan()
-                            .retryPolicy()
-                            .pauseBefore(thrown.attempt() + 1)
-                            .toNanos();
+            if (maySkip(call, thrown.node(), thrown.nanos())) {
+                excused++;
+                continue;
+            }
+            Duration pause = call.plan().retryPolicy().pauseBefore(thrown.attempt() + 1 - excused);
             if (call.all(Kind.STARTED).stream()
                     .anyMatch(next -> next.task().equals(thrown.task())
                             && next.attempt() == thrown.attempt() + 1
-                            && next.nanos() < earliest)) {
+                            && next.nanos() < thrown.nanos() + pause.toNanos())) {
                 trace.violated(call.violates(Invariant.PAUSES, "was retried before its pause"));
             }
         }
+    }
+
+    /// Whether a caller has seen enough failures on a node to skip it, and to blame it for the next one.
+    private boolean maySkip(CallHistory call, String node, long nanos) {
+        return calls.values().stream()
+                        .filter(other -> callerOf(other).equals(callerOf(call)))
+                        .flatMap(other -> other.all(Kind.THROWS).stream())
+                        .filter(thrown -> thrown.node().equals(node) && thrown.nanos() <= nanos)
+                        .count()
+                >= FAILURES_TO_SKIP;
+    }
+
+    private static String callerOf(CallHistory call) {
+        return call.events().getFirst().node();
     }
 
     private void checkTimeLimit(Run run) {
@@ -185,13 +202,27 @@ final class TimeChecker {
                 .min()
                 .orElse(spawned);
         if (Stream.concat(Stream.of(spawned), runs.stream().map(Run::to))
-                .anyMatch(from -> from >= spawned && from + SECOND < until && couldRun(call.plan(), from))) {
+                .anyMatch(from -> from >= spawned && from + SECOND < until && couldRun(call, from))) {
             trace.violated(call.violates(Invariant.NO_WAITING, "waited for a second beside a node with room"));
         }
     }
 
-    private boolean couldRun(Plan plan, long from) {
-        return workers.stream().anyMatch(worker -> hasRoom(worker, plan, from));
+    private boolean couldRun(CallHistory call, long from) {
+        return workers.stream()
+                .anyMatch(worker -> hasRoom(worker, call.plan(), from)
+                        && !worksOffQueue(worker, from)
+                        && !maySkip(call, worker.name, from + SECOND));
+    }
+
+    /// Whether a node still starts parents that have waited for half of that second. Their limit grows by steps, and
+    /// the node offers room only when its own queue is empty.
+    private boolean worksOffQueue(NodeProcess worker, long from) {
+        return runs.stream()
+                .anyMatch(run -> run.process.equals(worker.name)
+                        && run.call.plan().has(Feature.NESTED)
+                        && run.from > from + SECOND / 2
+                        && run.from < from + SECOND
+                        && run.from - run.call.events().getFirst().nanos() > SECOND / 2);
     }
 
     private boolean hasRoom(NodeProcess worker, Plan plan, long from) {
