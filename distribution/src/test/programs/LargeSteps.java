@@ -82,7 +82,9 @@ class LargeSteps {
     }
 
     @DistributedFunction(idempotent = true)
-    static Buckets<Entry> writeKeys(int codes) {
+    static Buckets<Entry> writeKeys(int codes, int worker) {
+        // JVMs that start alike draw the same series of identity hashes.
+        IntStream.range(0, 100 * worker).forEach(_ -> new Object().hashCode());
         Stream<Entry> entries = Stream.of(Colour.values())
                 .flatMap(colour -> IntStream.range(0, codes)
                         .mapToObj(code -> new Key(colour, ByteBuffer.allocate(4).putInt(code).array())))
@@ -109,6 +111,11 @@ class LargeSteps {
     @DistributedFunction(idempotent = true)
     static long sum(Kept<long[]> part) {
         return LongStream.of(part.get()).sum();
+    }
+
+    @DistributedFunction(idempotent = true)
+    static byte[] blank(int bytes) {
+        return new byte[bytes];
     }
 
     @DistributedFunction(idempotent = true)
@@ -144,6 +151,7 @@ class LargeSteps {
             case "keys" -> meetKeys(numbers[0]);
             case "keep" -> keepParts(numbers[0], numbers[1]);
             case "sum" -> pipeline.reduce(parts, LargeStepsCalls::sum, Long::sum);
+            case "large" -> handleSlowly(numbers[0], numbers[1]);
             case "twice" -> pipeline.reduceInChunks(below(numbers[0]), LargeStepsCalls::twice, Long::sum);
             default -> throw new IllegalArgumentException("unknown: " + step);
         };
@@ -164,9 +172,18 @@ class LargeSteps {
         return parts.size();
     }
 
+    long handleSlowly(int results, int bytes) throws InterruptedException {
+        long[] handled = {0};
+        pipeline.forEach(Collections.nCopies(results, bytes), LargeStepsCalls::blank, (_, result) -> {
+            Thread.sleep(10);
+            handled[0] += result.length;
+        });
+        return handled[0];
+    }
+
     /// Lets each of two workers write the same keys.
     String meetKeys(int codes) throws InterruptedException {
-        List<Bucket<Entry>> written = pipeline.shuffle(List.of(1, 2), worker -> LargeStepsCalls.writeKeys(codes)
+        List<Bucket<Entry>> written = pipeline.shuffle(List.of(1, 2), worker -> LargeStepsCalls.writeKeys(codes, worker)
                 .on(Placement.onNode(new NodeId("worker-" + worker))));
         List<List<Integer>> read = pipeline.map(written, LargeStepsCalls::jvmsPerKey);
         return "%d buckets are used, %d keys have met, %d are alone"

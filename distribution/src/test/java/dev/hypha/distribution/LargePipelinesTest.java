@@ -105,6 +105,14 @@ class LargePipelinesTest extends RunFixture {
     }
 
     @Test
+    void largeResultsDoNotPileUpBeforeASlowHandler() throws Exception {
+        start(128);
+
+        assertEquals("400000000", answerTo(begin("large", 200, 2_000_000)));
+        finishWithoutLoss();
+    }
+
+    @Test
     void aBucketThatIsOnlyStreamedMayBeLargerThanTheHeap() throws Exception {
         int writers = Trial.size(2, 8);
         int lines = WORKER_MEGABYTES * LINES_PER_MEGABYTE;

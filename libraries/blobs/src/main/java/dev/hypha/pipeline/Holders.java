@@ -66,6 +66,10 @@ final class Holders implements AutoCloseable {
                 .toList();
     }
 
+    int processors() {
+        return activeWorkers().stream().mapToInt(Holders::processorsOf).sum();
+    }
+
     static int processorsOf(NodeInfo worker) {
         return Math.clamp(worker.resource(NeedResources.PROCESSORS), 1, Short.MAX_VALUE);
     }

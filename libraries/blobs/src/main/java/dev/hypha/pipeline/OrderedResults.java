@@ -39,6 +39,7 @@ final class OrderedResults {
     private long bytes;
     private long argumentBytes;
     private long resultBytes;
+    private boolean hasMeasuredResult;
     private boolean hasReaders;
     private boolean isCommitted;
 
@@ -52,6 +53,10 @@ final class OrderedResults {
     /// @param running the calls whose outcomes have not been added
     boolean hasRoom(int running) {
         return running == 0 || (bytes < bytesMax && running * (argumentBytes + resultBytes) < 2 * bytesMax);
+    }
+
+    boolean hasMeasuredResult() {
+        return hasMeasuredResult;
     }
 
     /// Takes note of a task before its call is spawned.
@@ -77,11 +82,12 @@ final class OrderedResults {
         if (outcome instanceof Outcome.Success<Object>(var value) && (waits || isSample(task))) {
             long estimate = ObjectSizes.estimate(value);
             resultBytes = recent(resultBytes, estimate);
+            hasMeasuredResult = true;
             size += estimate;
         }
         boolean keepsCall = task.readsBuckets() || outcome instanceof Outcome.Failed;
-        if (waits) { // an input may lead to much that its program keeps anyway, and an argument may be that of all
-            // calls
+        if (waits) {
+            // An input may lead to much that its program keeps anyway, and an argument may be that of all calls.
             long arguments = ObjectSizes.estimate(task.call.arguments());
             size += arguments < TASK_BYTES ? 0 : Math.min(arguments, ObjectSizes.estimate(task.input));
         }

@@ -42,6 +42,8 @@ final class Step<T> {
     /// How often a step that gets outcomes looks for lost copies.
     private static final Duration COPIES_PERIOD = Duration.ofSeconds(1);
 
+    private static final Duration FIRST_RESULT_PATIENCE = Duration.ofSeconds(1);
+
     /// What a step needs of its pipeline.
     record Context(
             DistributedRuntime runtime,
@@ -66,6 +68,7 @@ final class Step<T> {
     private final OnFailure onFailure;
     private final Locality locality;
     private final Recovery recovery;
+    private final SlowStart slowStart;
     private final OrderedResults results =
             new OrderedResults(Runtime.getRuntime().maxMemory() / 8);
 
@@ -97,6 +100,8 @@ final class Step<T> {
         this.onFailure = onFailure;
         locality = new Locality(context.runtime, context.holders, context.moves);
         recovery = new Recovery(context.holders, context.moves, open);
+        slowStart = new SlowStart(
+                context.holders::processors, () -> context.scope.counts().running(), FIRST_RESULT_PATIENCE);
     }
 
     /// Lets the step make a value again, although none of its calls reads it.
@@ -195,7 +200,10 @@ final class Step<T> {
         while (next == null && !isStopping) {
             next = recovery.poll().orElse(null);
             if (next == null) {
-                if (recovery.held() >= HELD_MAX || !results.hasRoom(unfinished) || !inputs.hasNext()) {
+                if (recovery.held() >= HELD_MAX
+                        || !results.hasRoom(unfinished)
+                        || !inputs.hasNext()
+                        || !(results.hasMeasuredResult() || slowStart.admits(unfinished))) {
                     return false;
                 }
                 recovery.add(taskFor(inputs.next()));
