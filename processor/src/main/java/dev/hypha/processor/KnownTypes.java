@@ -128,23 +128,7 @@ final class KnownTypes {
     /// The content of a shared file.
     static final String FILE_CONTENT = "java.lang.foreign.MemorySegment";
 
-    private static final Set<String> KEPT =
-            Set.of("dev.hypha.pipeline.Kept", "dev.hypha.pipeline.Buckets", "dev.hypha.pipeline.Bucket");
-
-    /// The containers in which a pipeline finds those; of a map only the values.
-    private static final Set<String> SEARCHED = Set.of("java.util.List", "java.util.Map", "java.util.Optional");
-
     private KnownTypes() {}
-
-    /// Whether a class names a value that a pipeline keeps on workers.
-    static boolean isKept(String name) {
-        return KEPT.contains(name);
-    }
-
-    /// Whether a pipeline finds its references among the elements of a container.
-    static boolean isSearched(String name) {
-        return SEARCHED.contains(name);
-    }
 
     /// Whether a class is one of these types, and a node cannot keep its values from being changed.
     static boolean isAlwaysMutable(String name) {

@@ -192,10 +192,10 @@ final class TypeWalk {
             refuse(Refusal.RAW, type, path, where);
         } else if (name.equals(KnownTypes.SHARED)) {
             shared(type.getTypeArguments().getFirst(), path.from(element.getSimpleName()), where);
-        } else if (KnownTypes.isKept(name)) {
+        } else if (KeptTypes.isKept(name)) {
             kept(type, element, path, where);
         } else if (KnownTypes.isContainer(name)) {
-            hiding(!KnownTypes.isSearched(name), () -> container(type, path.from(element.getSimpleName()), where));
+            hiding(!KeptTypes.isSearched(name), () -> container(type, path.from(element.getSimpleName()), where));
         } else if (type.getTypeArguments().stream().anyMatch(each -> each.getKind() == TypeKind.WILDCARD)) {
             refuse(wildcard(), type, path, where);
         } else {

@@ -57,6 +57,7 @@ final class FunctionRows {
     /// Each line has a right, a library, and the functions of that library that need the right.
     private static final String BY_RIGHT = """
             CALL       blobs        offer write finish describe read check renew
+            CALL       blobs        read-value read-bucket keep-values drop-values copy-value
             READ_STATE blobs        list
             ADMINISTER blobs        remove
             CALL       coordination read.rollout write.rollout

@@ -1,6 +1,5 @@
 package dev.hypha.blobs.internal;
 
-import dev.hypha.blobs.internal.kept.PipelineFunctions;
 import dev.hypha.spi.internal.DeclaredFunction;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
@@ -111,7 +110,12 @@ public final class BlobsLibrary implements Library {
         return Stream.concat(
                         Stream.concat(
                                         Stream.of("offer", "write", "finish", "describe", "read", "check", "renew"),
-                                        PipelineFunctions.NAMES.stream())
+                                        Stream.of(
+                                                "read-value",
+                                                "read-bucket",
+                                                "keep-values",
+                                                "drop-values",
+                                                "copy-value"))
                                 .map(name -> DeclaredFunction.named(FUNCTIONS + name)),
                         Stream.of(
                                 DeclaredFunction.named(FUNCTIONS + "list").needing(DeclaredFunction.Needs.READ_STATE),

@@ -4,14 +4,9 @@ import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.blobs.internal.transfer.Pieces;
 import dev.hypha.core.internal.bridge.NodeBridge;
-import java.util.List;
 
 /// What pipelines and workers ask of a worker. They take only strings and bytes, which need no codec to start.
 public final class PipelineFunctions {
-    /// The last parts of their names.
-    public static final List<String> NAMES =
-            List.of("read-value", "read-bucket", "keep-values", "drop-values", "copy-value");
-
     private static final String PREFIX = "dev.hypha.blobs.";
 
     private PipelineFunctions() {}
