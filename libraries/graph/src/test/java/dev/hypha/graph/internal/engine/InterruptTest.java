@@ -27,6 +27,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -48,15 +50,16 @@ class InterruptTest {
     private static final int FEW = 100_000;
 
     private final CountDownLatch begun = new CountDownLatch(1);
+    private final Set<Thread> working = ConcurrentHashMap.newKeySet();
     private final AtomicLong after = new AtomicLong();
 
     @TempDir
     private Path folder;
 
-    /// Stands for work of the application that does not look at interrupts itself: the first piece of it waits
-    /// for the interrupt, and those after it are counted.
+    /// Stands for work of the application that does not look at interrupts itself: the first piece of each thread
+    /// waits for that thread's interrupt, and those after it are counted.
     private void work() {
-        if (begun.getCount() > 0) {
+        if (working.add(Thread.currentThread())) {
             begun.countDown();
             while (!Thread.currentThread().isInterrupted()) {
                 Thread.onSpinWait();
