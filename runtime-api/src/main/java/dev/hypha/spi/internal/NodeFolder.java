@@ -103,7 +103,7 @@ public final class NodeFolder {
         }
         try (FileChannel lock = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE)) {
             if (lock.tryLock() != null) {
-                delete(folder);
+                delete(folder, lock);
             }
         } catch (NoSuchFileException e) {
             deleteIfEmpty(folder);
@@ -125,13 +125,15 @@ public final class NodeFolder {
         }
     }
 
-    /// The lock file goes last, so that a later node finishes a deletion that was cut off.
-    private static void delete(Path folder) throws IOException {
+    /// The lock file goes last, so that a later node finishes a deletion that was cut off. It is closed before, because
+    /// NFS keeps an open file under another name, and with it the folder.
+    private static void delete(Path folder, FileChannel lock) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, file -> !file.endsWith(LOCK))) {
             for (Path each : files) {
                 deleteTree(each);
             }
         }
+        lock.close();
         Files.deleteIfExists(folder.resolve(LOCK));
         Files.deleteIfExists(folder);
     }
@@ -181,7 +183,7 @@ public final class NodeFolder {
     public void close() {
         synchronized (OWN) {
             try (lock) {
-                delete(path);
+                delete(path, lock);
             } catch (IOException e) {
                 // The next node deletes the rest.
             }
