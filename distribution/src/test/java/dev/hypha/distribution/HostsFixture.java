@@ -69,7 +69,16 @@ abstract class HostsFixture extends RunFixture {
 
     /// What the user's machine has sent so far, with the headers of packets.
     long sentBytes() throws InterruptedException {
-        return Long.parseLong(runAsUser("awk", "$1 == \"eth0:\" { print $10 }", "/proc/net/dev")
+        return countOfUsersLink("$10");
+    }
+
+    /// What it has sent and received.
+    long trafficBytes() throws InterruptedException {
+        return countOfUsersLink("$2 + $10");
+    }
+
+    private long countOfUsersLink(String columns) throws InterruptedException {
+        return Long.parseLong(runAsUser("awk", "$1 == \"eth0:\" { printf \"%.0f\", " + columns + " }", "/proc/net/dev")
                 .strip());
     }
 

@@ -1,5 +1,6 @@
 package dev.hypha.distribution;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -9,7 +10,9 @@ import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,5 +85,30 @@ class RunBehindJumpHostTest extends HostsSuite {
         String jumpHostsLog = Files.readString(machines.folder.resolve("gate.log"));
         assertFalse(jumpHostsLog.contains("MaxStartups"), jumpHostsLog);
         assertNothingIsLeft();
+    }
+
+    /// Each host has a home of its own. Only that of the first leads to the user's folder.
+    @Test
+    void hostsThatLackTheCommonFolderOrHaveAnotherFileThereGetCopies() throws Exception {
+        Path disk = Files.createDirectory(folder.resolve("disk"));
+        Path common = Files.createSymbolicLink(machines.folder.resolve("home/data"), disk);
+        Files.createSymbolicLink(machines.folder.resolve("homes/host-1/data"), disk);
+        Path other = Files.createDirectory(machines.folder.resolve("homes/host-3/data"));
+        FileTime time = Files.getLastModifiedTime(Files.writeString(disk.resolve("text"), "tea"));
+        Files.setLastModifiedTime(Files.writeString(other.resolve("text"), "rum"), time);
+
+        Object[] words = {"--common", common, program("Shouts.java"), common.resolve("text"), common.resolve("out")};
+        ChildJvm run = start(3, join(machines.hosts.toArray(), words));
+
+        assertHas(
+                run.endsWith(0),
+                "[host-1] reads " + common.resolve("text"),
+                "HYP-FILE-007 node host-2 does not see",
+                "HYP-FILE-007 node host-3 does not see");
+        assertEquals(0, linesWith(run, "HYP-FILE-007 node host-1"));
+        for (String each : machines.hosts) {
+            assertEquals("TEA", Files.readString(disk.resolve("out").resolve(each)), each);
+        }
+        assertEquals(Set.of("text", "out"), Set.of(disk.toFile().list()));
     }
 }

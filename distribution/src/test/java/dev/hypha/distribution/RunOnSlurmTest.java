@@ -3,12 +3,16 @@ package dev.hypha.distribution;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.Installed;
+import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -233,5 +237,32 @@ class RunOnSlurmTest extends SchedulerSuite {
         assertTheBatchSucceeds(errands);
         assertHas(errands.output(), "worker-1: the worker is back");
         assertFalse(errands.output().contains("HYP-LAUNCH-008"), errands::output);
+    }
+
+    /// The first run brings the code to the nodes.
+    @Test
+    void videosInACommonFolderDoNotPassTheProgram() throws Exception {
+        Programs.need(Installed.program("ffmpeg").isPresent(), "ffmpeg");
+        Path scratch = folder.resolve("scratch");
+        Path in = Files.createDirectories(scratch.resolve("in"));
+        Object[] words = {"--common", scratch, TranscodeTest.SAMPLE, in, scratch.resolve("out")};
+        film(in.resolve("first.avi"), 1);
+        start(1, words).endsWith(0);
+        Path video = film(in.resolve("second.avi"), Trial.size(3, 60));
+        long before = trafficBytes();
+
+        assertHas(start(1, words).endsWith(0), "1 succeeded", "1 result remembered");
+
+        long traffic = trafficBytes() - before;
+        assertTrue(traffic < Files.size(video) / 100, traffic + " bytes");
+        Programs.run("ffmpeg", "-v", "error", "-i", video, folder.resolve("plain.mp4"));
+        assertEquals(-1, Files.mismatch(folder.resolve("plain.mp4"), scratch.resolve("out/second.avi.mp4")));
+        assertEquals(Set.of("in", "out"), Set.of(scratch.toFile().list()));
+    }
+
+    private static Path film(Path file, int seconds) throws InterruptedException {
+        String picture = "color=duration=" + seconds + ":size=640x480";
+        Programs.run("ffmpeg", "-v", "error", "-f", "lavfi", "-i", picture, "-c:v", "rawvideo", file);
+        return file;
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /// The sample with a real ffmpeg, from a machine that reaches only port 22 of a jump host.
 @Tag("trial")
 class TranscodeTest extends RunFixture {
-    private static final Path SAMPLE = Programs.HOME.resolve("samples/scripts/Transcode.java");
+    static final Path SAMPLE = Programs.HOME.resolve("samples/scripts/Transcode.java");
     private static final int VIDEOS = Trial.size(6, 60);
 
     /// Stands before ffmpeg. It holds each video that has a file in a folder, and writes its host to that file.

@@ -493,6 +493,26 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Sets `blobs.common-folders`: the files of calls do not travel if they lie in a folder that both nodes have.
+    ///
+    /// @param folders each at the same path on all nodes that have it; none by default
+    /// @return this
+    /// @throws IllegalArgumentException if a path is not absolute, or has a comma
+    public ClusterRuntimeBuilder commonFolders(List<Path> folders) {
+        for (Path each : folders) {
+            if (!each.isAbsolute() || each.toString().contains(",")) {
+                throw new IllegalArgumentException(
+                        "a common folder needs an absolute path without a comma, was " + each);
+            }
+        }
+        settings.services.compute(
+                "blobs.common-folders",
+                (_, _) -> folders.isEmpty()
+                        ? null
+                        : folders.stream().map(Path::toString).collect(Collectors.joining(",")));
+        return this;
+    }
+
     /// Adds a listener for the node's events, in addition to those that providers on the class path create.
     ///
     /// @param listener for example one that counts; several are called in the order of registration

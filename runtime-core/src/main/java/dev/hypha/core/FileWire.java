@@ -82,6 +82,11 @@ final class FileWire<E extends FileCarrier.End> implements FileCarrier.Wire {
     }
 
     @Override
+    public boolean peerKnowsCommonFolders() {
+        return (connection.peer().features() & Features.COMMON_FOLDERS) != 0;
+    }
+
+    @Override
     public void signal(Consumer<WireWriter> message) {
         connection.send(new Frame(message, true, () -> {}));
     }

@@ -13,6 +13,7 @@ import dev.hypha.spi.internal.IdleThreads;
 import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.spi.internal.TemporaryFolder;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -48,6 +49,10 @@ final class NodeFiles {
                         + " cannot carry a DataFile; add dev.hypha:blobs to its class path")));
     }
 
+    Optional<Path> commonNameOf(Path file) {
+        return service.get().flatMap(it -> ((FileCarrier) it).commonNameOf(file));
+    }
+
     TaskFolder newFolder() throws IOException {
         return new TaskFolder(folders.newPath());
     }
@@ -78,6 +83,11 @@ final class NodeFiles {
         @Override
         public NodeId peer() {
             return node;
+        }
+
+        @Override
+        public boolean peerKnowsCommonFolders() {
+            return true;
         }
 
         @Override

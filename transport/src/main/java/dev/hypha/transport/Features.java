@@ -84,6 +84,9 @@ public final class Features {
     /// A callee sends PROGRAMS.
     public static final long PROGRAMS = 1 << 26;
 
+    /// A FILE may be about a file in a common folder.
+    public static final long COMMON_FOLDERS = 1 << 27;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -111,6 +114,7 @@ public final class Features {
             | LENIENT_OWNERS
             | TREES
             | PROGRAMS
+            | COMMON_FOLDERS
             | GRAPH_FINGERPRINTS;
 
     private Features() {}

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("large")
-class LocalFilesTest extends FilesContract {
+class LocalFilesTest extends CopiedFilesContract {
     private static final LocalRuntime RUNTIME = LocalRuntime.start();
 
     @Override

@@ -6,7 +6,7 @@ import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
 import org.junit.jupiter.api.AfterAll;
 
-class RemoteFilesTest extends FilesContract {
+class RemoteFilesTest extends CopiedFilesContract {
     private static final TestCluster CLUSTER = TestCluster.start(2, ClusterTransport.TCP, 1, new ClusterSetup.None());
 
     @Override

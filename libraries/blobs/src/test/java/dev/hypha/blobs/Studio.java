@@ -77,6 +77,16 @@ final class Studio {
     }
 
     @DistributedFunction(idempotent = true)
+    static String pathOf(DataFile file) {
+        return file.path().toString();
+    }
+
+    @DistributedFunction(idempotent = true)
+    static DataFile buildIn(DataFile project) throws IOException {
+        return DataFile.of(Files.writeString(project.path().resolve("built"), "rum"));
+    }
+
+    @DistributedFunction(idempotent = true)
     static Album sameAlbum(Album album) {
         return album;
     }

@@ -111,6 +111,15 @@ public final class FileSnapshot {
         return digest.text();
     }
 
+    /// Tells two versions apart that were written within one tick, and so have the same time.
+    public List<Long> checksumsOfNewFiles() {
+        return states.stream()
+                .filter(each -> each.checksum.isPresent()
+                        && isWithin(COARSE_TICK, each.file.modified().toInstant()))
+                .map(each -> each.checksum.getAsLong())
+                .toList();
+    }
+
     /// One of the listed files that has changed or is gone.
     public Optional<Path> changedFile() {
         return states.stream()

@@ -26,6 +26,9 @@ public record FileTree(List<Entry> entries) {
     /// What the smallest file or folder takes on a disk.
     public static final long BLOCK_BYTES = 4096;
 
+    /// Begins the name of the folder that a program has for its results within a common one. No tree includes that.
+    public static final String COMMON_RESULTS = ".hypha-results-";
+
     public enum Kind {
         FOLDER,
         FILE,
@@ -118,13 +121,19 @@ public record FileTree(List<Entry> entries) {
 
     private static List<Path> sortedContent(Path folder) throws IOException {
         List<Path> content = new ArrayList<>();
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(folder, each -> !isOfResults(each))) {
             all.forEach(content::add);
         } catch (DirectoryIteratorException e) {
             throw new IOException(folder + " cannot be listed", e);
         }
         content.sort(null);
         return content;
+    }
+
+    /// Whether the last part of a path is such a folder.
+    public static boolean isOfResults(Path path) {
+        String name = String.valueOf(path.getFileName());
+        return name.startsWith(COMMON_RESULTS) && name.matches(".*-\\d{11,20}");
     }
 
     private static FileSystemException refusal(Path path, String why) {

@@ -16,6 +16,8 @@ import dev.hypha.cli.internal.run.workers.WorkerTraits;
 import dev.hypha.cli.internal.run.workers.Workers;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.Durations;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,6 +95,12 @@ final class WorkerOptions {
             description = "The folder on each host in which functions run (default: the home).")
     private @Nullable String workdir;
 
+    @Option(
+            names = "--common",
+            paramLabel = "DIR",
+            description = "A folder that the hosts have too, whose files then do not travel; repeat for more.")
+    private List<Path> commonFolders = List.of();
+
     @Option(names = "--host-defaults", description = "Let hosts keep their own time zone and locale.")
     private boolean hostDefaults;
 
@@ -154,8 +162,16 @@ final class WorkerOptions {
                 group,
                 WorkerTraits.of(labels, resources, names),
                 grace,
-                Optional.ofNullable(idleTimeout).map(WorkerOptions::idleTimeout));
+                Optional.ofNullable(idleTimeout).map(WorkerOptions::idleTimeout),
+                commonFolders.stream().map(WorkerOptions::commonFolder).toList());
         return isDryRun ? new DryWorkers(plan, messages) : new StartedWorkers(plan, messages);
+    }
+
+    private static Path commonFolder(Path given) {
+        Path folder = given.toAbsolutePath().normalize();
+        require(Files.isDirectory(folder), "--common needs a folder that this machine has too, was " + given);
+        require(!folder.toString().contains(","), "--common needs a path without a comma, was " + folder);
+        return folder;
     }
 
     private static Duration idleTimeout(String text) {

@@ -6,6 +6,7 @@ import dev.hypha.spi.internal.DeclaredKey.Kind;
 import dev.hypha.spi.internal.DeclaredMetric;
 import dev.hypha.spi.internal.Library;
 import dev.hypha.spi.internal.Section;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,11 @@ public final class BlobsLibrary implements Library {
             Kind.SIZE,
             "",
             "How much the files in the arguments of calls may take on this node; by default half of the free disk.");
+    private static final DeclaredKey COMMON_FOLDERS = new DeclaredKey(
+            "blobs.common-folders",
+            Kind.LIST,
+            "",
+            "Folders that other nodes have too, at the same paths; the files of calls in them do not travel.");
     static final DeclaredKey PIPELINE_HEAP_BYTES = new DeclaredKey(
             "blobs.pipeline-heap-bytes",
             Kind.SIZE,
@@ -75,7 +81,15 @@ public final class BlobsLibrary implements Library {
 
     @Override
     public List<DeclaredKey> keys() {
-        return List.of(FOLDER, DISK_BYTES, CLIENT_BYTES, FILE_BYTES, PIPELINE_HEAP_BYTES, PIPELINE_DISK_BYTES, GRACE);
+        return List.of(
+                FOLDER,
+                DISK_BYTES,
+                CLIENT_BYTES,
+                FILE_BYTES,
+                COMMON_FOLDERS,
+                PIPELINE_HEAP_BYTES,
+                PIPELINE_DISK_BYTES,
+                GRACE);
     }
 
     @Override
@@ -88,7 +102,17 @@ public final class BlobsLibrary implements Library {
         if (grace.compareTo(Duration.ofSeconds(1)) < 0 || grace.compareTo(Duration.ofDays(1)) > 0) {
             section.refuseValue(GRACE, "from 1s to 1d");
         }
+        if (!commonFoldersIn(values).stream().allMatch(Path::isAbsolute)) {
+            section.refuseValue(COMMON_FOLDERS, "absolute paths");
+        }
         return values;
+    }
+
+    static List<Path> commonFoldersIn(Map<String, String> values) {
+        return Stream.of(values.getOrDefault(COMMON_FOLDERS.text(), "").split(",", -1))
+                .filter(each -> !each.isEmpty())
+                .map(Path::of)
+                .toList();
     }
 
     @Override

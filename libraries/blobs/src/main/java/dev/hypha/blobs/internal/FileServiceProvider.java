@@ -22,11 +22,12 @@ public final class FileServiceProvider implements NodeService.Provider {
     public NodeService start(NodeServices services) {
         NodeBridge node = NodeBridge.of(services.runtime());
         FileService service = new FileService(
-                node.runtime().self().id(),
+                node.runtime().self(),
                 LocalDisk.folder(node.settings(), BlobsLibrary.FOLDER),
                 Optional.ofNullable(node.settings().get(BlobsLibrary.FILE_BYTES.text()))
                         .map(Long::parseLong)
-                        .orElse(Long.MAX_VALUE));
+                        .orElse(Long.MAX_VALUE),
+                BlobsLibrary.commonFoldersIn(node.settings()));
         node.metrics().provide(BlobsLibrary.FILES_RECEIVED.name(), service::received);
         return service;
     }

@@ -30,9 +30,15 @@ public interface FileCarrier {
 
     CalleeEnd calleeEnd(Wire wire);
 
+    /// The path by which other nodes find a file that lies in a common folder. Blocks.
+    Optional<Path> commonNameOf(Path file);
+
     /// A connection, or the way from a node to itself.
     interface Wire {
         NodeId peer();
+
+        /// Whether the other end can read the messages about common folders.
+        boolean peerKnowsCommonFolders();
 
         /// Sends a message of at most 1 KB, which may overtake the others.
         void signal(Consumer<WireWriter> message);

@@ -8,10 +8,12 @@ import java.util.stream.Stream;
 /// The system properties with which a user corrects what `remember` assumes, without a change of code.
 ///
 /// @param ignored names of the conditions that do not count
-record RememberOptions(boolean keeps, Set<String> ignored, Rounds rounds) {
+/// @param readsCommonFiles whether files in a common folder count by their content too
+record RememberOptions(boolean keeps, Set<String> ignored, Rounds rounds, boolean readsCommonFiles) {
     static final String KEEP = "hypha.remember.keep";
     static final String IGNORE = "hypha.remember.ignore";
     static final String ROUNDS = "hypha.remember.rounds";
+    private static final String READ_COMMON = "hypha.remember.read-common";
 
     /// Whether a later scope gets the results that equal calls of an earlier one have.
     enum Rounds {
@@ -35,7 +37,8 @@ record RememberOptions(boolean keeps, Set<String> ignored, Rounds rounds) {
                     case "anew" -> Rounds.ANEW;
                     default ->
                         throw new IllegalArgumentException(ROUNDS + " must be reuse or anew, was '" + rounds + "'");
-                });
+                },
+                Boolean.getBoolean(READ_COMMON));
     }
 
     /// Whether a part of a fingerprint counts. Code always does.

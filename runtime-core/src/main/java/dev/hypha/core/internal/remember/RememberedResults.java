@@ -45,7 +45,7 @@ public final class RememberedResults {
     private final ResultChoice choice;
     private final Map<CallKey, Integer> occurrencesInFirstFormat = new ConcurrentHashMap<>();
     private final Map<WithTools, Long> hashesWithTools = new ConcurrentHashMap<>();
-    private final FileDigests digests = new FileDigests();
+    private final FileDigests digests;
     private final LongAdder found = new LongAdder();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -94,10 +94,12 @@ public final class RememberedResults {
             Path folder,
             FolderUse use,
             RememberOptions options,
+            FileDigests digests,
             Function<Call<?>, ValueCodec> codecs,
             Function<FunctionDescriptor<?, ?>, FunctionWatch> watching) {
         this.folder = folder;
         this.use = use;
+        this.digests = digests;
         this.codecs = codecs;
         this.watching = watching;
         earlier = use.results();
@@ -205,7 +207,7 @@ public final class RememberedResults {
 
     /// The result of an earlier run.
     public <R> Optional<Outcome.Success<@Nullable R>> find(Key key, Call<R> call) {
-        ResultFiles files = new ResultFiles(folder, key.ofResult());
+        ResultFiles files = new ResultFiles(folder, key.ofResult(), digests);
         try {
             return choose(key, call.function()).flatMap(earlier::bytesOf).map(bytes -> {
                 Map<Class<?>, Set<String>> storedFields = new HashMap<>();
@@ -271,7 +273,7 @@ public final class RememberedResults {
             WireWriter out =
                     new WireWriter(codecs.apply(call).forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
             ScopedValue.where(SharedValues.STORING, true).run(() -> {
-                var _ = withFiles(call, new ResultFiles(folder, stored), () -> {
+                var _ = withFiles(call, new ResultFiles(folder, stored, digests), () -> {
                     call.function().writeResult(result, out);
                     return out;
                 });

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -26,6 +27,7 @@ public final class Remembering {
 
     private final SequencedSet<FolderUse> recent = new LinkedHashSet<>();
     private final Function<Call<?>, ValueCodec> codecs;
+    private final Function<Path, Optional<Path>> commonNames;
     private final Function<FunctionDescriptor<?, ?>, Surroundings> surroundings;
     private final Map<Path, FolderUse> folders = new ConcurrentHashMap<>();
 
@@ -36,8 +38,12 @@ public final class Remembering {
     /// Reads nothing yet.
     ///
     /// @param codecs gives the codec that knows the types of a call
+    /// @param commonNames gives the path of a file that lies in a common folder
     public Remembering(
-            Function<Call<?>, ValueCodec> codecs, Function<FunctionDescriptor<?, ?>, Surroundings> surroundings) {
+            Function<Call<?>, ValueCodec> codecs,
+            Function<Path, Optional<Path>> commonNames,
+            Function<FunctionDescriptor<?, ?>, Surroundings> surroundings) {
+        this.commonNames = commonNames;
         this.codecs = codecs;
         this.surroundings = surroundings;
     }
@@ -54,7 +60,9 @@ public final class Remembering {
                 recent.removeFirst().forgetResults();
             }
         }
-        return new RememberedResults(folder, use, options, codecs, function -> watchForResults(function, options));
+        FileDigests digests = new FileDigests(options.readsCommonFiles() ? _ -> Optional.empty() : commonNames);
+        return new RememberedResults(
+                folder, use, options, digests, codecs, function -> watchForResults(function, options));
     }
 
     private FunctionWatch watchForResults(FunctionDescriptor<?, ?> function, RememberOptions options) {

@@ -9,6 +9,7 @@ import dev.hypha.security.tls.TlsCredentials;
 import dev.hypha.transport.Endpoint;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 /// @param credentials also give the names of the worker and of its cluster
 /// @param address the one at which others reach its host
 /// @param grace how long it waits for a connection that has broken
+/// @param commonFolders those of `--common`
 /// @param traits for placement
 /// @param settings for the program's setups
 /// @param properties system properties that its command line lacks
@@ -32,6 +34,7 @@ public record Assignment(
         Endpoint listen,
         String address,
         Duration grace,
+        List<Path> commonFolders,
         Traits traits,
         Map<String, String> settings,
         Map<String, String> properties) {
@@ -48,7 +51,9 @@ public record Assignment(
                 Pem.text(List.copyOf(credentials.roots())),
                 listen.toString(),
                 address,
-                grace.toString()));
+                grace.toString(),
+                Integer.toString(commonFolders.size())));
+        commonFolders.forEach(each -> fields.add(each.toString()));
         for (Map<String, ?> each : List.of(traits.labels(), traits.resources(), settings, properties)) {
             fields.add(Integer.toString(each.size()));
             each.forEach((name, value) -> fields.addAll(List.of(name, value.toString())));
@@ -69,11 +74,22 @@ public record Assignment(
         Endpoint listen = Endpoint.parse(fields.next());
         String address = fields.next();
         Duration grace = Duration.parse(fields.next());
+        List<Path> commonFolders = new ArrayList<>();
+        for (int left = Integer.parseInt(fields.next()); left > 0; left--) {
+            commonFolders.add(Path.of(fields.next()));
+        }
         Map<String, String> labels = mapOf(fields);
         Map<String, Long> resources = new HashMap<>();
         mapOf(fields).forEach((name, amount) -> resources.put(name, Long.valueOf(amount)));
         return new Assignment(
-                credentials, listen, address, grace, new Traits(labels, resources), mapOf(fields), mapOf(fields));
+                credentials,
+                listen,
+                address,
+                grace,
+                commonFolders,
+                new Traits(labels, resources),
+                mapOf(fields),
+                mapOf(fields));
     }
 
     private static Map<String, String> mapOf(Iterator<String> fields) {

@@ -211,6 +211,7 @@ public final class WorkerMain {
         ClusterRuntimeBuilder builder = workers.newMember(
                         given.credentials(), Boolean.getBoolean(ON_HOST), WorkerList.OUTAGE_MAX)
                 .reconnectGrace(grace)
+                .commonFolders(given.commonFolders())
                 .listen(given.listen())
                 .advertise(new Endpoint.Tcp(given.address(), 0).toString())
                 .policy(RunPolicy.get())

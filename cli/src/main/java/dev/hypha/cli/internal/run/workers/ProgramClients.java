@@ -51,6 +51,7 @@ final class ProgramClients {
                         plan.group().kind().isScheduled() ? QUEUE_MAX : WorkerList.OUTAGE_MAX)
                 .replica()
                 .reconnectGrace(plan.grace())
+                .commonFolders(plan.commonFolders())
                 .connectInBackground();
         listeners.forEach(builder::listener);
         ClusterRuntime client = builder.start();

@@ -245,6 +245,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
                 addresses.listen(),
                 addresses.outer(),
                 grace(),
+                plan.commonFolders(),
                 traits.of(host.name()),
                 run.workers().settings(),
                 run.privateProperties());

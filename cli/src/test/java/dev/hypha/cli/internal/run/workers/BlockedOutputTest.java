@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +67,7 @@ class BlockedOutputTest {
                     listen,
                     "127.0.0.1",
                     Duration.ofSeconds(1),
+                    List.of(),
                     new Assignment.Traits(Map.of(), Map.of()),
                     Map.of(),
                     Map.of()));

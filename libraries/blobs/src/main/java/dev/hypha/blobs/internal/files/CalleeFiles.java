@@ -1,11 +1,14 @@
 package dev.hypha.blobs.internal.files;
 
+import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.internal.FileReference;
 import dev.hypha.spi.internal.FileSnapshot;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /// The callee's end of a connection: asks for the files of arguments, and sends those of results.
 final class CalleeFiles implements FileCarrier.CalleeEnd {
@@ -29,27 +33,36 @@ final class CalleeFiles implements FileCarrier.CalleeEnd {
     private final InputStore store;
     private final FileSender sender;
     private final FileReceiver receiver;
+    private final CommonRequests common;
     private final AtomicLong transfers = new AtomicLong();
     private final AtomicInteger undeliveredCalls = new AtomicInteger();
     private final AtomicLong undeliveredBytes = new AtomicLong();
 
-    CalleeFiles(FileCarrier.Wire wire, FileDisk disk, InputStore store) {
+    CalleeFiles(FileCarrier.Wire wire, FileDisk disk, InputStore store, NodeId node, CommonFolders folders) {
         this.wire = wire;
         this.disk = disk;
         this.store = store;
         this.sender = new FileSender(wire);
         this.receiver = new FileReceiver(wire, disk);
+        this.common = new CommonRequests(wire, node, folders, transfers::incrementAndGet);
     }
 
     @Override
     public void received(WireReader in) {
         switch (FileMessage.read(in)) {
-            case FileMessage.Want _, FileMessage.Result _ ->
+            case FileMessage.Want _, FileMessage.Result _, FileMessage.Locate _, FileMessage.Placed _ ->
                 throw new WireException("HYP-WIRE-001 a caller must not begin the transfer of a file");
             case FileMessage.Part part -> receiver.received(part);
             case FileMessage.Ack(int cost) -> sender.acknowledged(cost);
-            case FileMessage.Done(long transfer) -> sender.arrived(transfer);
-            case FileMessage.Stop(long transfer, String why) -> sender.stopped(transfer, why);
+            case FileMessage.Location location -> common.answered(location.transfer(), location);
+            case FileMessage.Done done -> {
+                sender.arrived(done.transfer());
+                common.answered(done.transfer(), done);
+            }
+            case FileMessage.Stop stop -> {
+                sender.stopped(stop.transfer(), stop.why());
+                common.answered(stop.transfer(), stop);
+            }
         }
     }
 
@@ -57,7 +70,11 @@ final class CalleeFiles implements FileCarrier.CalleeEnd {
 
     @Override
     public FileCarrier.Inputs fetch(long task, Set<FileReference> files, boolean isNested) {
-        return new CallInputs(store, disk, store.claim(this, task, files, isNested));
+        Function<Set<FileReference>, FileCarrier.Inputs> travelling =
+                some -> new CallInputs(store, disk, store.claim(this, task, some, isNested));
+        return common.arePossible() && !files.isEmpty()
+                ? new CommonInputs(common, task, files, travelling)
+                : travelling.apply(files);
     }
 
     /// Asks for a file in the name of a call.
@@ -81,7 +98,8 @@ final class CalleeFiles implements FileCarrier.CalleeEnd {
         List<CompletableFuture<Void>> sent = new ArrayList<>();
         Runnable cancelling = () -> sent.forEach(each -> each.cancel(false));
         try {
-            files.forEach((file, snapshot) -> sent.add(send(task, file, snapshot)));
+            Map<FileReference, FileSnapshot> rest = common.arePossible() ? place(task, files, stop) : files;
+            rest.forEach((file, snapshot) -> sent.add(send(task, file, snapshot)));
             var _ = stop.thenRun(cancelling);
             sent.forEach(CompletableFuture::join);
         } catch (CompletionException e) {
@@ -91,6 +109,18 @@ final class CalleeFiles implements FileCarrier.CalleeEnd {
             undeliveredCalls.decrementAndGet();
             undeliveredBytes.addAndGet(-bytes);
         }
+    }
+
+    /// Puts files into a common folder, and returns those that must travel.
+    private Map<FileReference, FileSnapshot> place(
+            long task, Map<FileReference, FileSnapshot> files, CompletableFuture<?> stop) {
+        Map<FileReference, CompletableFuture<Boolean>> placed = new HashMap<>();
+        files.forEach((file, snapshot) -> placed.put(
+                file, common.place(task, file, snapshot, stop::isDone).exceptionally(_ -> false)));
+        var _ = stop.thenRun(() -> placed.values().forEach(each -> each.cancel(false)));
+        Map<FileReference, FileSnapshot> rest = new LinkedHashMap<>(files);
+        rest.keySet().removeIf(file -> Objects.requireNonNull(placed.get(file)).join());
+        return rest;
     }
 
     private CompletableFuture<Void> send(long task, FileReference file, FileSnapshot snapshot) {
@@ -106,6 +136,7 @@ final class CalleeFiles implements FileCarrier.CalleeEnd {
     public void closed() {
         sender.close();
         receiver.close();
+        common.close();
         store.forget(this);
     }
 }

@@ -1,6 +1,7 @@
 package dev.hypha.blobs.internal.files;
 
 import dev.hypha.core.internal.bridge.FileCarrier;
+import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.internal.FileSnapshot;
 import java.nio.file.Path;
@@ -12,11 +13,17 @@ import java.util.function.LongFunction;
 final class CallerFiles implements FileCarrier.End {
     private final FileSender sender;
     private final FileReceiver receiver;
+    private final CommonOffers common;
     private final LongFunction<Optional<FileCarrier.Spawned>> calls;
 
-    CallerFiles(FileCarrier.Wire wire, FileDisk disk, LongFunction<Optional<FileCarrier.Spawned>> calls) {
+    CallerFiles(
+            FileCarrier.Wire wire,
+            FileDisk disk,
+            CommonOffers common,
+            LongFunction<Optional<FileCarrier.Spawned>> calls) {
         this.sender = new FileSender(wire);
         this.receiver = new FileReceiver(wire, disk);
+        this.common = common;
         this.calls = calls;
     }
 
@@ -25,6 +32,10 @@ final class CallerFiles implements FileCarrier.End {
         switch (FileMessage.read(in)) {
             case FileMessage.Want want -> send(want);
             case FileMessage.Result result -> receive(result);
+            case FileMessage.Locate request -> common.locate(request, calls.apply(request.task()));
+            case FileMessage.Placed result -> common.take(result, calls.apply(result.task()));
+            case FileMessage.Location _ ->
+                throw new WireException("HYP-WIRE-001 a callee must not say where a file lies");
             case FileMessage.Part part -> receiver.received(part);
             case FileMessage.Ack(int cost) -> sender.acknowledged(cost);
             case FileMessage.Done(long transfer) -> sender.arrived(transfer);

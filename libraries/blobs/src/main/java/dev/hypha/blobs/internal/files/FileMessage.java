@@ -74,6 +74,27 @@ sealed interface FileMessage {
         }
     }
 
+    /// The callee asks where a file of a call's arguments lies.
+    ///
+    /// @param key empty for the folder of the caller's results
+    record Locate(long transfer, long task, String key) implements FileMessage {}
+
+    /// The caller's answer to that.
+    ///
+    /// @param path empty if it is in no common folder
+    /// @param mark its [TreeMark]
+    /// @param isNew whether it was written so recently that another machine may not see it yet
+    record Location(long transfer, String path, String mark, boolean isNew) implements FileMessage {
+        static Location none(long transfer) {
+            return new Location(transfer, "", "", false);
+        }
+    }
+
+    /// The callee has written a file of a call's result. The caller answers as for one that has travelled.
+    ///
+    /// @param folder its folder within that of the caller's results
+    record Placed(long transfer, long task, FileReference file, String folder, String mark) implements FileMessage {}
+
     default void write(WireWriter out) {
         switch (this) {
             case Want(long transfer, long task, String key) -> {
@@ -113,6 +134,24 @@ sealed interface FileMessage {
                 begin(9, transfer, out);
                 out.writeString(why);
             }
+            case Locate(long transfer, long task, String key) -> {
+                begin(10, transfer, out);
+                out.writeLong(task);
+                out.writeString(key);
+            }
+            case Location(long transfer, String path, String mark, boolean isNew) -> {
+                begin(11, transfer, out);
+                out.writeString(path);
+                out.writeString(mark);
+                out.writeBoolean(isNew);
+            }
+            case Placed(long transfer, long task, FileReference file, String folder, String mark) -> {
+                begin(12, transfer, out);
+                out.writeLong(task);
+                out.writeString(file.text());
+                out.writeString(folder);
+                out.writeString(mark);
+            }
         }
     }
 
@@ -137,6 +176,10 @@ sealed interface FileMessage {
             case 7 -> new Ack(in.readInt());
             case 8 -> new Done(transfer);
             case 9 -> new Stop(transfer, in.readText());
+            case 10 -> new Locate(transfer, in.readLong(), in.readText());
+            case 11 -> new Location(transfer, in.readText(), in.readText(), in.readBoolean());
+            case 12 ->
+                new Placed(transfer, in.readLong(), FileReference.parse(in.readText()), in.readText(), in.readText());
             default -> throw new WireException("HYP-WIRE-001 a FILE of the kind " + kind);
         };
     }

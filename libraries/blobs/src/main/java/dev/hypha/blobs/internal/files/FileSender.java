@@ -93,16 +93,16 @@ final class FileSender {
         if (done.isDone()) {
             return new FileMessage.Failed(transfer, "");
         }
-        Optional<String> why = snapshot.changedFile().map(FileSender::describeChange);
+        Optional<String> why = snapshot.changedFile().map(file -> describeChange(file, "before it had travelled"));
         why = why.isPresent() ? why : unreadable;
         return why.isPresent()
                 ? failed(transfer, why.get(), done)
                 : new FileMessage.End(transfer, (int) digest.checksum());
     }
 
-    private static String describeChange(Path file) {
-        return file + " was " + (Files.exists(file) ? "changed" : "deleted or moved")
-                + " before it had travelled; leave it as it is until its call has ended";
+    static String describeChange(Path file, String when) {
+        return file + " was " + (Files.exists(file) ? "changed" : "deleted or moved") + " " + when
+                + "; leave it as it is until its call has ended";
     }
 
     private static FileMessage.Part failed(long transfer, String why, CompletableFuture<Void> done) {

@@ -1,14 +1,19 @@
 package dev.hypha.blobs.internal.files;
 
 import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
 /// The [FileCarrier] of one node.
 public final class FileService implements NodeService, FileCarrier {
+    private final NodeId node;
+    private final CommonFolders common;
+    private final CommonResults results;
     private final FileDisk disk;
     private final InputStore store;
 
@@ -16,8 +21,13 @@ public final class FileService implements NodeService, FileCarrier {
     ///
     /// @param parent the folder in which it makes its own
     /// @param limit the most room for the arguments of calls
-    public FileService(NodeId node, Path parent, long limit) {
-        this.disk = new FileDisk(node, parent);
+    /// @param common the folders that it has in common with other nodes
+    public FileService(NodeInfo node, Path parent, long limit, List<Path> common) {
+        this.node = node.id();
+        this.common = new CommonFolders(common);
+        // Nothing would delete the folder of a killed worker, whose successor may run on another machine.
+        this.results = new CommonResults(node.runsCalls() ? List.of() : this.common.all());
+        this.disk = new FileDisk(node.id(), parent);
         this.store = new InputStore(disk, limit);
     }
 
@@ -28,12 +38,17 @@ public final class FileService implements NodeService, FileCarrier {
 
     @Override
     public End callerEnd(Wire wire, LongFunction<Optional<Spawned>> calls) {
-        return new CallerFiles(wire, disk, calls);
+        return new CallerFiles(wire, disk, new CommonOffers(wire, common, results), calls);
     }
 
     @Override
     public CalleeEnd calleeEnd(Wire wire) {
-        return new CalleeFiles(wire, disk, store);
+        return new CalleeFiles(wire, disk, store, node, common);
+    }
+
+    @Override
+    public Optional<Path> commonNameOf(Path file) {
+        return common.nameOf(file);
     }
 
     @Override
@@ -43,5 +58,6 @@ public final class FileService implements NodeService, FileCarrier {
     public void stop() {
         store.close();
         disk.close();
+        results.close();
     }
 }

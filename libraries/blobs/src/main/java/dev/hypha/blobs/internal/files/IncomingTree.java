@@ -40,11 +40,16 @@ final class IncomingTree {
             Files.createDirectory(path);
             return;
         }
-        file = FileChannel.open(
+        file = create(path, entry.kind());
+        missingBytes = entry.bytes();
+    }
+
+    /// Makes a file with the mode that the user's mask leaves.
+    static FileChannel create(Path path, FileTree.Kind kind) throws IOException {
+        return FileChannel.open(
                 path,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                AtomicFiles.attributes(path, entry.kind() == FileTree.Kind.PROGRAM ? "rwxrwxrwx" : AtomicFiles.USUAL));
-        missingBytes = entry.bytes();
+                AtomicFiles.attributes(path, kind == FileTree.Kind.PROGRAM ? "rwxrwxrwx" : AtomicFiles.USUAL));
     }
 
     private Path pathOf(String name) throws IOException {

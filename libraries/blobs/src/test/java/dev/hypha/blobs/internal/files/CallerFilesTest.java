@@ -44,24 +44,34 @@ class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
     private final List<String> travels = new CopyOnWriteArrayList<>();
     private FileSnapshot argument;
     private FileDisk disk;
+    private CommonResults commonResults;
     private CallerFiles caller;
 
     @BeforeEach
     void start() throws IOException {
         argument = FileSnapshot.of(Files.writeString(folder.resolve("passed"), "tea"));
         disk = new FileDisk(new NodeId("caller"), folder.resolve("a/b"));
-        caller = new CallerFiles(this, disk, task -> task == TASK ? Optional.of(this) : Optional.empty());
+        Path common = Files.createDirectory(folder.resolve("common"));
+        commonResults = new CommonResults(List.of(common));
+        CommonOffers offers = new CommonOffers(this, new CommonFolders(List.of(common)), commonResults);
+        caller = new CallerFiles(this, disk, offers, task -> task == TASK ? Optional.of(this) : Optional.empty());
     }
 
     @AfterEach
     void stop() {
         caller.closed();
         disk.close();
+        commonResults.close();
     }
 
     @Override
     public NodeId peer() {
         return new NodeId("callee");
+    }
+
+    @Override
+    public boolean peerKnowsCommonFolders() {
+        return true;
     }
 
     @Override
@@ -215,5 +225,30 @@ class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
         }
         caller.closed();
         Await.until(() -> files().stream().allMatch(file -> results.stream().anyMatch(file::startsWith)));
+    }
+
+    @Test
+    void aCalleeLearnsNoPathOutsideOfTheCommonFolders() throws Exception {
+        say(new FileMessage.Locate(1, TASK, "ab"), new FileMessage.Locate(2, TASK + 1, ""));
+
+        assertEquals(FileMessage.Location.none(1), answers.take());
+        assertEquals(FileMessage.Location.none(2), answers.take());
+    }
+
+    @Test
+    void aPlacedResultMustBeWholeAndNoLink() throws Exception {
+        Path all = commonResults.path().orElseThrow();
+        Path passed = folder.resolve("passed");
+        String mark = TreeMark.ofResult(FileTree.of(passed));
+        Files.createSymbolicLink(all.resolve("linked-folder"), folder);
+        Files.createSymbolicLink(Files.createDirectory(all.resolve("link")).resolve("passed"), passed);
+        Files.writeString(Files.createDirectory(all.resolve("part")).resolve("passed"), "te");
+        Files.writeString(Files.createDirectory(all.resolve("whole")).resolve("passed"), "tea");
+
+        for (String each : List.of("../..", "linked-folder", "link", "part", "whole")) {
+            say(new FileMessage.Placed(1, TASK, new FileReference("key", 4096, "passed"), each, mark));
+            assertEquals(each.equals("whole"), answers.take() instanceof FileMessage.Done, each);
+        }
+        assertEquals(List.of(all.resolve("whole/passed")), results);
     }
 }

@@ -53,9 +53,23 @@ class FileMessageTest {
 
     @Test
     void theyAreWrittenAndReadAsInTheFixture() throws IOException {
-        List<String> fixture = Files.readAllLines(Path.of("src/test/resources/files-1/messages.hex"));
+        assertFixture("files-1", MESSAGES);
+    }
 
-        assertEquals(fixture, MESSAGES.stream().map(FileMessageTest::hexOf).toList());
+    @Test
+    void soAreThoseAboutCommonFolders() throws IOException {
+        assertFixture(
+                "files-2",
+                List.of(
+                        new FileMessage.Locate(1, 7, "ab"),
+                        new FileMessage.Location(1, "/s/a", "ef", true),
+                        new FileMessage.Placed(1, 7, new FileReference("cd", 4096, "b"), "f", "ef")));
+    }
+
+    private static void assertFixture(String name, List<FileMessage> messages) throws IOException {
+        List<String> fixture = Files.readAllLines(Path.of("src/test/resources", name, "messages.hex"));
+
+        assertEquals(fixture, messages.stream().map(FileMessageTest::hexOf).toList());
         assertEquals(
                 fixture,
                 fixture.stream()
