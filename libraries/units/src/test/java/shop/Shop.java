@@ -64,7 +64,16 @@ public final class Shop {
             });
             node.setting("closed").ifPresent(file -> node.closeAtEnd(() -> Files.writeString(Path.of(file), "")));
             node.setting("blocks").ifPresent(_ -> node.closeAtEnd(() -> new CountDownLatch(1).await()));
+            node.setting("held").map(Path::of).ifPresent(Setup::hold);
             node.bind(Shop.class, new Shop(node.setting("greeting").orElse("hello")));
+        }
+
+        /// Makes a folder, and waits until it is gone.
+        private static void hold(Path folder) {
+            var _ = folder.toFile().mkdir();
+            while (Files.exists(folder)) {
+                LockSupport.parkNanos(10_000_000);
+            }
         }
     }
 

@@ -3,7 +3,6 @@ package dev.hypha.units;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static dev.hypha.units.Nodes.ORDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.hypha.blobs.Share;
 import dev.hypha.blobs.Sharing;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,7 +120,27 @@ class UnloadingTest {
                     .filter(it -> it.getInfo().equals("2"))
                     .isPresent());
         }
-        assertNull(Security.getProvider("shop"));
+        Await.until(() -> Security.getProvider("shop") == null);
+    }
+
+    @Test
+    void aVersionThatIsStillLoadingWhenItsNodeClosesIsClosedToo() throws Exception {
+        Path held = folder.resolve("held");
+        Path closed = folder.resolve("closed");
+        try (Nodes nodes = Nodes.start(1, folder)) {
+            Deployment slow = Deployment.of("slow:1", ShopBuild.of("1"))
+                    .setting("held", held.toString())
+                    .setting("closed", closed.toString());
+            Thread.startVirtualThread(new FutureTask<>(() -> {
+                nodes.units().deploy(slow, nodes.key());
+                return nodes.run(ShopCalls.quote(ORDER).in("slow:1"));
+            }));
+            Await.until(() -> Files.exists(held));
+        }
+
+        Files.delete(held);
+
+        Await.until(() -> Files.exists(closed));
     }
 
     @Test

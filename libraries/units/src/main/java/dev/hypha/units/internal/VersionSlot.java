@@ -51,6 +51,7 @@ final class VersionSlot {
     private int place;
     private long activation;
     private boolean withdrawn;
+    private volatile boolean hasEnded;
     private @Nullable Loaded loaded;
     private @Nullable CompletableFuture<CatalogueSet> loading;
     private String trouble = "";
@@ -142,6 +143,9 @@ final class VersionSlot {
                 throw e;
             }
             result.complete(code.catalogues());
+            if (hasEnded) { // the node has closed meanwhile, and nobody else would close this
+                takeAtEnd().ifPresent(Opened::close);
+            }
         } catch (InterruptedException | RuntimeException | Error e) {
             String why = e instanceof UnitException
                     ? String.valueOf(e.getMessage())
@@ -214,6 +218,7 @@ final class VersionSlot {
         @Nullable Loaded current;
         synchronized (this) {
             withdrawn = true;
+            hasEnded = true;
             current = loaded;
             loaded = null;
         }
