@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -170,7 +171,8 @@ final class RenewalTest {
         callersSecurity.change(SecurityProvider.Change.KEYS);
         Await.until("another connection", () -> link() != before);
         assertEquals(3, caller.spawn(TestFunctionsCalls.add(1, 2).on(THERE)).join());
-        assertTrue(before.isRetired() && !before.isClosed());
+        Await.until("the former one is retired", before::isRetired);
+        assertFalse(before.isClosed());
         assertEquals(1, caller.peers().outstanding());
         sleeping.cancel();
         assertInstanceOf(
