@@ -104,7 +104,9 @@ final class Ledger implements AutoCloseable {
     List<String> balance(Mix mix, Function<Plan, Set<Trouble>> troubles, Set<String> gone, Leaks leaks)
             throws IOException, InterruptedException {
         Checked round = new Checked(
-                mix, new ArrayList<>(), call -> new Circumstances(troubles.apply(call.plan()), gone, List.of()));
+                mix,
+                new ArrayList<>(),
+                call -> new Circumstances(withAvoidedNodes(troubles.apply(call.plan())), gone, List.of()));
         List<Violation> found = checkAtRest(round, leaks);
         for (Checked earlier : recent) {
             if (collect(earlier)) {
@@ -168,5 +170,12 @@ final class Ledger implements AutoCloseable {
     @Override
     public void close() {
         recent.forEach(each -> ARRIVED.remove(each.mix.seed()));
+    }
+
+    /// The callers outlive the rounds, and the planned exceptions of many calls may pile up on one worker by chance.
+    private static Set<Trouble> withAvoidedNodes(Set<Trouble> troubles) {
+        Set<Trouble> all = EnumSet.of(Trouble.AVOIDED_NODE);
+        all.addAll(troubles);
+        return all;
     }
 }

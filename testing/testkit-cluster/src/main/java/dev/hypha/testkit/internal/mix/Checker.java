@@ -1,5 +1,6 @@
 package dev.hypha.testkit.internal.mix;
 
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.AVOIDED_NODE;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.BROKEN_CONNECTION;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CHANGED_WORKERS;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CLOSED_CALLER;
@@ -24,6 +25,8 @@ import java.util.function.Function;
 
 /// Checks the events of a mix against the [Invariant]s. It uses their order, but judges no duration.
 public final class Checker {
+    private static final int EXCUSED_THROWS_MAX = 10;
+
     private final Map<String, CallHistory> calls;
     private final Circumstances around;
     private final List<Violation> found;
@@ -128,6 +131,8 @@ public final class Checker {
         boolean mayMove = plan.has(Feature.CHECKPOINTS) && around.any(CHANGED_WORKERS);
         // An idempotent run that a drain has cancelled uses no attempt.
         long cutOff = around.any(CUT_OFF) ? Math.max(call.stops("CANCELLED"), drainsThatName(call)) : 0;
+        // Nor does one that throws on an avoided node.
+        long excused = around.any(AVOIDED_NODE) ? Math.min(call.all(Kind.THROWS).size(), EXCUSED_THROWS_MAX) : 0;
         require(
                 call.all(Kind.STARTED).stream()
                                 .filter(each -> isCopy(each, call))
@@ -146,7 +151,7 @@ public final class Checker {
                     Invariant.AT_MOST_ONCE,
                     "an attempt ran twice");
             require(
-                    start.attempt() <= (plan.has(Feature.RETRIES) ? plan.attempts() + cutOff : 1) || mayMove,
+                    start.attempt() <= (plan.has(Feature.RETRIES) ? plan.attempts() + cutOff + excused : 1) || mayMove,
                     call,
                     Invariant.AT_MOST_ONCE,
                     "too many attempts");

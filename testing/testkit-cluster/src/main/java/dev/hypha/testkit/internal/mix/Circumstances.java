@@ -28,6 +28,8 @@ public record Circumstances(Set<Trouble> troubles, Set<String> killed, List<Stri
         FULL_NODE,
         /// A worker had a `NoExecute` taint.
         TAINT,
+        /// So many calls have thrown that a caller may avoid a worker.
+        AVOIDED_NODE,
         /// A node was fenced.
         FENCE
     }

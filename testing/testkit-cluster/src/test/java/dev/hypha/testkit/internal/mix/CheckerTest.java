@@ -52,6 +52,16 @@ class CheckerTest {
     }
 
     @Test
+    void anAvoidedNodeExcusesAFurtherAttemptOnlyAfterAnException() {
+        String features = "RETRIES FEW_ATTEMPTS";
+        String third = "STARTED:3 ENDED:3 SUCCEEDED";
+        Set<Trouble> avoided = Set.of(Trouble.AVOIDED_NODE);
+        assertEquals(List.of(Invariant.AT_MOST_ONCE), check(features, "THROWS ENDED " + third, Set.of()));
+        assertEquals(List.of(), check(features, "THROWS ENDED " + third, avoided));
+        assertEquals(List.of(Invariant.AT_MOST_ONCE), check(features, third, avoided));
+    }
+
+    @Test
     void aClosedCallerExcusesOnlyAFunctionThatHasOutlivedItsOutcome() {
         String timedOut = "STARTED FAILED:0:TimedOut SCOPE_CLOSED ENDED";
         Set<Trouble> closed = Set.of(Trouble.CLOSED_CALLER);
