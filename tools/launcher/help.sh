@@ -4,7 +4,7 @@
 
 # Prints the commands that this launcher has, in the groups of the manual. Any that no group names is a library's.
 list_commands() {
-    local start='quickstart run dev sample install docs completion' calls='task fn top value'
+    local start='quickstart run runs dev sample install docs completion' calls='task fn top value'
     local operate='node console alerts ca cert policy cache' internals='bench soak trial simulate lab'
     local libraries='' name
     for name in $COMMANDS; do

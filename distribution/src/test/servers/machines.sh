@@ -93,6 +93,35 @@ on() { nsenter "--net=/run/netns/$1" "${SCRIPT%/*}/as-machine.sh" "$PWD" "$@"; }
 # start MACHINE COMMAND...
 start() { on "$@" >>"$1.log" 2>&1 & }
 
+# start_sshd MACHINE OPTION...
+start_sshd() { start "$1" /usr/sbin/sshd -D -e -f "$PWD/sshd_config" "${@:2}"; }
+
+# configure_ssh VARIABLE=VALUE...: for all logins. MaxStartups keeps its default, with which a server drops some logins if
+# more than ten begin together.
+configure_ssh() {
+    mkdir /run/sshd
+    ssh-keygen -q -t ed25519 -N '' -f host_key
+    ssh-keygen -q -t ed25519 -N '' -f user_key
+    echo "* $(<host_key.pub)" >known_hosts
+    cat >sshd_config <<END
+HostKey $PWD/host_key
+AuthorizedKeysFile $PWD/user_key.pub
+AuthenticationMethods publickey
+PidFile none
+StrictModes no
+SetEnv "JAVA_HOME=$JAVA_HOME" "HOME=$PWD/home" $*
+END
+    cat >ssh_config <<END
+Host host-*
+    ProxyJump gate
+Host *
+    IdentityFile $PWD/user_key
+    IdentityAgent none
+    UserKnownHostsFile $PWD/known_hosts
+    GlobalKnownHostsFile /dev/null
+END
+}
+
 await() {
     local deadline=$((SECONDS + 120))
     until "$@" >/dev/null 2>&1; do

@@ -2,7 +2,8 @@
 # Usage: slurm.sh FOLDER HOSTS
 #
 # Runs Slurm with so many nodes of two processors and 4000 MB. All machines share FOLDER/home. The user's machine is the
-# login node, with FOLDER/slurm.conf as SLURM_CONF, and reaches only the ports of Slurm. machines.sh has the rest.
+# login node, with FOLDER/slurm.conf as SLURM_CONF, and reaches only the ports of Slurm. The controller is a second login
+# node, which it reaches with FOLDER/ssh_config. machines.sh has the rest.
 #
 # Jobs go to the partition "all". "small" has two nodes, and a job in "urgent" preempts the others.
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
@@ -20,6 +21,10 @@ start_servers() {
     start gate slurmctld -D -i
     await grep 'Running as primary controller' gate.log
     for host in "${HOSTS[@]}"; do start "$host" slurmd -D; done
+    allow 'iifname user oifname gate tcp dport 22'
+    configure_ssh "SLURM_CONF=$SLURM_CONF"
+    start_sshd gate
+    await grep 'Server listening' gate.log
     await all_are_idle
 }
 

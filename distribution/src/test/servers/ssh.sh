@@ -14,40 +14,11 @@ start_servers() {
     # Real hosts have their own processors. Here the JVMs of many would delay the logins of the others until they fail.
     ((${#HOSTS[@]} <= 10)) || options+=(-o "ForceCommand=$LAST_IN_LINE")
     allow 'iifname user oifname gate tcp dport 22'
-    mkdir /run/sshd
-    ssh-keygen -q -t ed25519 -N '' -f host_key
-    ssh-keygen -q -t ed25519 -N '' -f user_key
-    echo "* $(<host_key.pub)" >known_hosts
-    write_configurations
+    configure_ssh
+    for host in gate "${HOSTS[@]}"; do mkdir -p "homes/$host"; done
     start_sshd gate
     for host in "${HOSTS[@]}"; do start_sshd "$host" "${options[@]}"; done
     for host in gate "${HOSTS[@]}"; do await grep 'Server listening' "$host.log"; done
-}
-
-start_sshd() {
-    mkdir -p "homes/$1"
-    start "$1" /usr/sbin/sshd -D -e -f "$PWD/sshd_config" "${@:2}"
-}
-
-# MaxStartups keeps its default, with which a server drops some logins if more than ten begin together.
-write_configurations() {
-    cat >sshd_config <<END
-HostKey $PWD/host_key
-AuthorizedKeysFile $PWD/user_key.pub
-AuthenticationMethods publickey
-PidFile none
-StrictModes no
-SetEnv "JAVA_HOME=$JAVA_HOME" "HOME=$PWD/home"
-END
-    cat >ssh_config <<END
-Host host-*
-    ProxyJump gate
-Host *
-    IdentityFile $PWD/user_key
-    IdentityAgent none
-    UserKnownHostsFile $PWD/known_hosts
-    GlobalKnownHostsFile /dev/null
-END
 }
 
 serve "$@"

@@ -13,9 +13,11 @@ import dev.hypha.cli.internal.node.NodeGroup;
 import dev.hypha.cli.internal.plan.PlanGroup;
 import dev.hypha.cli.internal.policy.PolicyGroup;
 import dev.hypha.cli.internal.run.RunGroup;
+import dev.hypha.cli.internal.runs.RunsGroup;
 import dev.hypha.cli.internal.sql.SqlGroup;
 import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.RootCommand;
+import dev.hypha.cli.internal.support.SmallArchive;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.task.TaskGroup;
 import dev.hypha.cli.internal.unit.UnitGroup;
@@ -28,30 +30,40 @@ import picocli.CommandLine;
 /// Exit codes: 0 done; 1 refused, failed, or a check found a problem; 2 wrong usage.
 public final class Main {
     /// In the order of the help. After a change, `HelpPagesTest` says how to update the launchers.
-    static final List<CommandGroup> GROUPS = List.of(
-            new RunGroup(),
-            new NodeGroup(() -> LogSetup.LOG),
-            new TaskGroup(),
-            new SqlGroup(),
-            new ConsoleGroup(),
-            new AlertGroup(),
-            new CaGroup(),
-            new CertGroup(),
-            new PolicyGroup(),
-            new DurableGroup(),
-            new ValueGroup(),
-            new UnitGroup(),
-            new JobGroup(),
-            new PlanGroup(),
-            new CoordinationGroup(),
-            new LedgerGroup());
+    static final List<CommandGroup> GROUPS =
+            SmallArchive.isInUse() ? List.of(new RunGroup(), new RunsGroup()) : allGroups();
 
     private Main() {}
+
+    private static List<CommandGroup> allGroups() {
+        return List.of(
+                new RunGroup(),
+                new RunsGroup(),
+                new NodeGroup(() -> LogSetup.LOG),
+                new TaskGroup(),
+                new SqlGroup(),
+                new ConsoleGroup(),
+                new AlertGroup(),
+                new CaGroup(),
+                new CertGroup(),
+                new PolicyGroup(),
+                new DurableGroup(),
+                new ValueGroup(),
+                new UnitGroup(),
+                new JobGroup(),
+                new PlanGroup(),
+                new CoordinationGroup(),
+                new LedgerGroup());
+    }
 
     /// Runs one command, and ends the process with its exit code.
     ///
     /// @param arguments see `--help`
     public static void main(String[] arguments) {
+        if (SmallArchive.isInUse() && arguments.length > 0 && !arguments[0].matches("runs?|-.*")) {
+            System.err.println("hypha: " + SmallArchive.lacks("the command '" + arguments[0] + "'"));
+            System.exit(CommandLine.ExitCode.USAGE);
+        }
         ClassPathCheck.atStart(List.of(arguments));
         int code;
         try {

@@ -49,6 +49,7 @@ final class Machines implements AutoCloseable {
     /// Starts Slurm, with the user's machine as its login node. Skips the test if the machine lacks something.
     static Machines withSlurm(Path parent, int nodes) throws IOException, InterruptedException {
         Programs.need(areInstalled("munged", "slurmctld", "slurmd", "srun"), "Slurm");
+        Programs.need(areInstalled("sshd"), "sshd");
         return new Machines("slurm", parent, nodes);
     }
 
@@ -84,6 +85,10 @@ final class Machines implements AutoCloseable {
         addRule("user_link drop");
     }
 
+    void restoreUsersLink() throws InterruptedException {
+        changeRules("flush chain ip router user_link");
+    }
+
     /// Drops all packets from one host to another.
     void blockBetweenHosts() throws InterruptedException {
         addRule("between_hosts drop");
@@ -94,9 +99,11 @@ final class Machines implements AutoCloseable {
         processesOf(host).forEach(ProcessHandle::destroyForcibly);
     }
 
-    private List<ProcessHandle> processesOf(String host) throws IOException {
+    /// What runs on a host or the gate, except the servers.
+    List<ProcessHandle> processesOf(String host) throws IOException {
         return Network.of(networkFile(host)).processes().stream()
-                .filter(each -> !Network.commandOf(each).matches("(sshd|sshd-session|slurmd|slurmstepd)[: ].*"))
+                .filter(each -> !Network.commandOf(each)
+                        .matches("(sshd|sshd-session|munged|slurmctld|slurmscriptd|slurmd|slurmstepd)[: ].*"))
                 .toList();
     }
 
@@ -106,7 +113,11 @@ final class Machines implements AutoCloseable {
     }
 
     private void addRule(String rule) throws InterruptedException {
-        Programs.run("nsenter", "--net=" + router.resolve("ns/net"), "/usr/sbin/nft", "add rule ip router " + rule);
+        changeRules("add rule ip router " + rule);
+    }
+
+    private void changeRules(String command) throws InterruptedException {
+        Programs.run("nsenter", "--net=" + router.resolve("ns/net"), "/usr/sbin/nft", command);
     }
 
     /// Runs a command in the network of the jump host or controller, which no test cuts off.

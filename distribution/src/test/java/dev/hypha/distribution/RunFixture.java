@@ -44,6 +44,9 @@ abstract class RunFixture {
     /// The option for the heap of the command and its program.
     String heap = "-Xmx512m";
 
+    /// The `bin/hypha` of the commands that start from now on.
+    Path launcher = CachedArchive.LAUNCHER;
+
     /// The words before the commands that start from now on, which can put them on another machine.
     final List<String> prefix = new ArrayList<>();
 
@@ -80,10 +83,11 @@ abstract class RunFixture {
 
     ChildJvm hypha(Object... words) throws IOException {
         // A shell starts background jobs with Ctrl-C ignored, and their children inherit that.
-        Object[] command = join(words, "env", "--default-signal=INT", CachedArchive.LAUNCHER);
+        Object[] command = join(words, "env", "--default-signal=INT", launcher);
         ProcessBuilder builder = Programs.builder(List.of(join(command, prefix.toArray())));
         builder.environment().putAll(variables);
         builder.environment().put("XDG_CACHE_HOME", CACHE.toString());
+        builder.environment().put("XDG_STATE_HOME", folder.resolve("state").toString());
         builder.environment().put("JDK_JAVA_OPTIONS", heap + " " + CachedArchive.OPTIONS);
         ChildJvm process = ChildJvm.start(builder.directory(folder.toFile()));
         started.push(process);

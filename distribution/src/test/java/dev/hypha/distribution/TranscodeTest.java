@@ -108,4 +108,10 @@ class TranscodeTest extends RunFixture {
                 .flatMap(Stream::of)
                 .toList();
     }
+
+    /// Writes a second of one colour.
+    static Path video(Path file) throws InterruptedException {
+        Programs.run("ffmpeg", "-v", "error", "-f", "lavfi", "-i", "color=duration=1:size=64x48", file);
+        return file;
+    }
 }

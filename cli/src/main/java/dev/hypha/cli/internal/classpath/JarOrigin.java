@@ -18,6 +18,13 @@ public final class JarOrigin {
         AtomicFiles.replace(fileOf(copy), original.toRealPath().toUri().toASCIIString(), AtomicFiles.USUAL);
     }
 
+    /// Gives a further copy the same origin, if the first has one.
+    public static void pass(Path copy, Path further) throws IOException {
+        if (Files.exists(fileOf(copy))) {
+            Files.copy(fileOf(copy), fileOf(further));
+        }
+    }
+
     static Optional<URL> of(Path jar) {
         try {
             return Optional.of(URI.create(Files.readString(fileOf(jar))).toURL());

@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.cli.internal.run.check.UnsentState;
 import dev.hypha.cli.internal.run.description.RunDescription;
+import dev.hypha.cli.internal.run.detached.DetachedRun;
 import dev.hypha.cli.internal.run.program.MainMethod;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.program.RunCache;
@@ -76,11 +77,14 @@ final class Run extends Launcher {
     }
 
     /// Returns the program's exit code, unless the program exits by itself.
-    int execute(List<String> arguments, boolean withConsole) throws IOException, InterruptedException {
+    int execute(List<String> arguments, boolean withConsole, Optional<DetachedRun> detached)
+            throws IOException, InterruptedException {
         MainMethod main = MainMethod.of(program);
         Thread command = Thread.currentThread();
-        new ProgramJvm(messages)
-                .afterShutdownHooks(() -> end(command.equals(Thread.currentThread()) || MainMethod.runsOnThisThread()));
+        new ProgramJvm(messages).afterShutdownHooks(() -> {
+            end(command.equals(Thread.currentThread()) || MainMethod.runsOnThisThread());
+            detached.ifPresent(DetachedRun::noteProgress);
+        });
         workers.launch(description);
         program.install();
         RunLog.adopt(program.jars());
@@ -91,6 +95,7 @@ final class Run extends Launcher {
         Launcher.install(this);
         new FullHeapExit("the program", FULL_HEAP_REMEDY, FULL_HEAP).start();
         summary.begin();
+        detached.ifPresent(it -> it.showProgress(summary::headline));
         dryRun.ifPresent(it -> it.watch(() -> System.exit(0)));
         hasReturned = main.run(arguments);
         return hasReturned ? 0 : 1;

@@ -3,6 +3,12 @@ package dev.hypha.cli.internal.run;
 import dev.hypha.cli.internal.classpath.CommonPoolThreads;
 import dev.hypha.cli.internal.run.description.JvmOptions;
 import dev.hypha.cli.internal.run.description.RunDescription;
+import dev.hypha.cli.internal.run.detached.DetachedRun;
+import dev.hypha.cli.internal.run.detached.Follower;
+import dev.hypha.cli.internal.run.detached.Launch;
+import dev.hypha.cli.internal.run.detached.RunPlace;
+import dev.hypha.cli.internal.run.detached.Runs;
+import dev.hypha.cli.internal.run.program.MainMethod;
 import dev.hypha.cli.internal.run.program.ModuleAccess;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.program.ProgramReader;
@@ -11,6 +17,8 @@ import dev.hypha.cli.internal.run.report.CallReport;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.workers.Workers;
+import dev.hypha.cli.internal.support.OutputFormat;
+import dev.hypha.cli.internal.support.SmallArchive;
 import dev.hypha.cli.internal.support.Subcommand;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.spi.FileTrouble;
@@ -43,10 +51,12 @@ import picocli.CommandLine.Parameters;
             "  hypha run --ssh big-1,ann@big-2 --class-path 'lib/*' shop.jar",
             "  hypha run --kubernetes 20 --cpus 4 --memory 8GB shop.jar",
             "  hypha run --slurm 20 --cpus 16 --slurm-option=--time=2:00:00 shop.jar",
+            "  hypha run --on login.example.org --detach --slurm 20 shop.jar",
             "  hypha run --config hypha.yaml --deploy-key deploy.key shop.jar",
             "",
-            "The program runs here, and reaches the workers by DistributedRuntime.open().",
-            "What they print, and a summary, go to standard error. docs/run.md is the guide.",
+            "The program reaches the workers by DistributedRuntime.open(). With --on, it runs",
+            "on that host, and the paths in other options and in its arguments are the host's.",
+            "What workers print, and a summary, go to standard error. docs/run.md is the guide.",
             "Exit code: the program's; 1 if it could not start; 2: wrong usage."
         })
 final class RunCommand extends Subcommand {
@@ -77,6 +87,15 @@ final class RunCommand extends Subcommand {
     @Option(names = "--console", description = "Serve the web console while the program runs.")
     private boolean console;
 
+    @Mixin
+    private RunPlace place = new RunPlace();
+
+    @Mixin
+    private DetachOptions detachOptions = new DetachOptions();
+
+    @Mixin
+    private OutputFormat format = new OutputFormat();
+
     @ArgGroup(validate = false, order = 1, heading = "%nWorkers that start and end with the program:%n")
     private @Nullable WorkerOptions ownWorkers;
 
@@ -92,8 +111,12 @@ final class RunCommand extends Subcommand {
     @ArgGroup(validate = false, order = 5, heading = "%nOr a cluster that runs already:%n")
     private @Nullable ClusterOptions cluster;
 
-    RunCommand(Surroundings surroundings) {
+    private final Optional<DetachedRun> detached;
+
+    /// @param detached the run that this JVM is for, whose command line it gets
+    RunCommand(Surroundings surroundings, Optional<DetachedRun> detached) {
         super(surroundings);
+        this.detached = detached;
     }
 
     @Override
@@ -102,26 +125,89 @@ final class RunCommand extends Subcommand {
         Messages messages = new Messages(System.err);
         setProperties();
         RunDescription.ForWorkers forWorkers = describeWorkers();
+        boolean handsOver =
+                detached.isEmpty() && (detachOptions.detaches() || place.host().isPresent());
+        checkOptions(handsOver);
         try {
             RunCache cache =
                     RunCache.open(surroundings().environment(), surroundings().clock());
-            Workers workers = chooseWorkers(cache, messages);
-            ProgramWords given = ProgramWords.split(words);
-            Program program = programOptions.read(
-                    given.files(),
-                    new ProgramReader(cache, err(), surroundings().environment()));
-            RunDescription run = RunDescription.of(program, enter(program, messages), forWorkers);
-            return new Run(
-                            run,
-                            workers,
-                            Optional.ofNullable(report).map(file -> CallReport.open(file, messages)),
-                            cache,
-                            messages)
-                    .execute(given.arguments(), console);
+            return handsOver ? handOver(forWorkers, cache, messages) : runHere(forWorkers, cache, messages);
         } catch (IOException e) {
             throw LaunchException.ofProgram("the program's files cannot be prepared: " + e.getMessage() + " ("
                     + FileTrouble.of(e) + "); if that is Hypha's cache, set XDG_CACHE_HOME to a folder with room");
         }
+    }
+
+    private void checkOptions(boolean handsOver) {
+        if (detached.isPresent()) {
+            return;
+        } else if (place.host().isEmpty() && (wasGiven("--on-dir") || wasGiven("--on-config"))) {
+            throw wrong("--on-dir and --on-config need --on with the host");
+        } else if (!handsOver && detachOptions.headJob().isPresent()) {
+            throw wrong("--head-job and --head-option need --on or --detach");
+        } else if (!detachOptions.detaches() && format.isJson()) {
+            throw wrong(
+                    "-o json needs --detach, as standard output is the program's; --report lists the calls as JSON");
+        }
+        if (console || cluster != null) {
+            String part = console ? "--console" : "runs on a running cluster";
+            if (place.host().isPresent()) {
+                throw wrong("--on sends the small archive, which lacks " + part
+                        + "; install the full one on that host, and use --detach there");
+            } else if (SmallArchive.isInUse()) {
+                throw wrong(SmallArchive.lacks(part));
+            }
+        }
+    }
+
+    private int runHere(RunDescription.ForWorkers forWorkers, RunCache cache, Messages messages)
+            throws IOException, InterruptedException {
+        if (slurm != null && detached.isPresent() && detachOptions.headJob().isPresent()) {
+            slurm.askForOwnJobs();
+        }
+        Workers workers = chooseWorkers(cache, messages);
+        Program program = detached.isPresent() ? detached.get().program() : readProgram(cache);
+        RunDescription description = RunDescription.of(program, enter(program, messages), forWorkers);
+        Run run = new Run(
+                description,
+                workers,
+                Optional.ofNullable(report).map(file -> CallReport.open(file, messages)),
+                cache,
+                messages);
+        return run.execute(ProgramWords.split(words).arguments(), console, detached);
+    }
+
+    private int handOver(RunDescription.ForWorkers forWorkers, RunCache cache, Messages messages)
+            throws IOException, InterruptedException {
+        try (Runs runs = openRuns(messages)) {
+            Program program = readProgram(cache);
+            var _ = MainMethod.of(program);
+            DetachedStart start = new DetachedStart(place, detachOptions, cache, messages);
+            Launch launch = runs.receive(start.describe(commandLine(), program, forWorkers));
+            Follower.Start started = () -> start.start(
+                    runs,
+                    launch,
+                    forWorkers.variables(),
+                    ProgramWords.split(words).arguments());
+            Follower follower = new Follower(runs, place, messages);
+            return detachOptions.detaches()
+                    ? follower.startAndLeave(started, format, out())
+                    : follower.startAndFollow(started);
+        }
+    }
+
+    private Runs openRuns(Messages messages) throws IOException {
+        try {
+            return place.open(surroundings(), messages);
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Program readProgram(RunCache cache) throws IOException {
+        return programOptions.read(
+                ProgramWords.split(words).files(),
+                new ProgramReader(cache, err(), surroundings().environment()));
     }
 
     private void setProperties() {
@@ -154,7 +240,8 @@ final class RunCommand extends Subcommand {
         ProgramJvm jvm = new ProgramJvm(messages);
         jvm.appendToClassPath(program);
         jvm.showToolsTo(program.classes());
-        List<String> added = new ArrayList<>();
+        List<String> added =
+                new ArrayList<>(detached.map(run -> run.launch().javaOptions()).orElse(List.of()));
         for (ModuleAccess each : ModuleAccess.of(program.jars().getFirst())) {
             jvm.grant(each);
             added.add(each.option());

@@ -27,6 +27,10 @@ final class SlurmOptions implements HostOptions {
     @Option(names = "--own-jobs", description = "Ask for jobs although the program itself runs in one.")
     private boolean ownJobs;
 
+    void askForOwnJobs() {
+        ownJobs = true;
+    }
+
     @Override
     public String option() {
         return "--slurm";

@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.support;
 
 import dev.hypha.security.SpiffeId;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,6 +38,11 @@ public abstract class Subcommand extends Help implements Callable<Integer> {
     /// Whether an option is on the command line.
     protected final boolean wasGiven(String option) {
         return spec().commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /// All words after `hypha`.
+    protected final List<String> commandLine() {
+        return spec().root().commandLine().getParseResult().originalArgs();
     }
 
     protected final ParameterException wrong(String message) {

@@ -29,7 +29,8 @@ public final class RemoteShell {
     /// For a command that does not wait in a queue.
     public static final Duration LOGIN_MAX = Duration.ofSeconds(30);
 
-    private static final String MARK = "hypha-run:";
+    /// What precedes an answer.
+    public static final String MARK = "hypha-run:";
 
     /// The exit code of `fail` in `host.sh`.
     private static final int CANNOT_PREPARE = 73;
@@ -85,10 +86,27 @@ public final class RemoteShell {
 
     /// Calls a function, and returns its answer. The arguments stay text, whatever they contain.
     String call(String function, List<String> arguments) throws InterruptedException {
-        String quoted = arguments.stream()
-                .map(each -> " '" + each.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining());
-        return exchange(whole((function + quoted + "\n").getBytes(UTF_8)), ANSWER_MAX, _ -> {});
+        String quoted = arguments.stream().map(each -> " " + quote(each)).collect(Collectors.joining());
+        return ask(function + quoted);
+    }
+
+    /// One word of a POSIX shell.
+    public static String quote(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    /// Sends one line, and returns the answer.
+    String ask(String line) throws InterruptedException {
+        return exchange(whole((line + "\n").getBytes(UTF_8)), ANSWER_MAX, _ -> {});
+    }
+
+    /// Replaces the shell by a JVM.
+    ///
+    /// @param java its home
+    void startHelper(String java, List<String> arguments) throws InterruptedException {
+        var _ = call(
+                "start_helper",
+                Stream.concat(Stream.of(java), arguments.stream()).toList());
     }
 
     /// Calls a function of `host.sh`, and returns its answer.

@@ -60,7 +60,7 @@ final class ShellHost implements Host {
                     .filter(_ -> site.drain().isPresent())
                     .ifPresent(size -> setup.messages().sayOnce("workers get " + size + " each"));
             boolean isFirstUse = !Collections.disjoint(sendMissing(shell, jars.all()), jars.ofHypha());
-            String java = findOrSendJava(shell);
+            String java = setup.shipment().findOrSendJava(machine, shell);
             HostJvm jvm = HostJvm.of(shell, site, run.workerArguments());
             if (isFirstUse) {
                 jvm.adviceOnHeap().ifPresent(text -> setup.messages().sayOnce(name(), text));
@@ -80,7 +80,7 @@ final class ShellHost implements Host {
             prepareWorker(shell, run.workers().variables());
             boolean outlivesCarrier = machine.takesMoreLogins() && !grace.isZero();
             List<String> keeper = KeeperMain.javaArguments(hyphaJars, grace, outlivesCarrier, worker);
-            startHelper(shell, java, withArchive(classCache, keeper));
+            shell.startHelper(java, withArchive(classCache, keeper));
             WayBack wayBack = address -> startRelay(java, RelayMain.javaArguments(hyphaJars, address));
             return new Host.Kept(
                     shell.carrier(),
@@ -134,20 +134,13 @@ final class ShellHost implements Host {
         if (shell.isPresent()) {
             try {
                 var _ = shell.get().call("open_cache");
-                startHelper(shell.get(), java, arguments);
+                shell.get().startHelper(java, arguments);
             } catch (InterruptedException | RuntimeException e) {
                 shell.get().carrier().kill();
                 throw e;
             }
         }
         return shell.map(RemoteShell::carrier);
-    }
-
-    private static void startHelper(RemoteShell shell, String java, List<String> arguments)
-            throws InterruptedException {
-        var _ = shell.call(
-                "start_helper",
-                Stream.concat(Stream.of(java), arguments.stream()).toList());
     }
 
     private void prepareWorker(RemoteShell shell, Map<String, String> variables) throws InterruptedException {
@@ -165,23 +158,5 @@ final class ShellHost implements Host {
 
     private List<ShippedFile> sendMissing(RemoteShell shell, List<ShippedFile> files) throws InterruptedException {
         return setup.shipment().sendMissing(name(), shell, files);
-    }
-
-    /// Returns its home on the host.
-    private String findOrSendJava(RemoteShell shell) throws IOException, InterruptedException {
-        String version = Integer.toString(Runtime.version().feature());
-        String found = shell.call("find_java", version, LinkedJava.name());
-        if (!found.isEmpty()) {
-            return found;
-        }
-        String system = shell.call("system");
-        if (!LinkedJava.runsOn(system)) {
-            throw LaunchException.ofWorker("it has no Java " + version + ", and this machine's does not run on "
-                    + system + "; " + machine.remedyForJava());
-        }
-        setup.messages().say(name(), "has no Java " + version + ", and gets a copy of this machine's");
-        ShippedFile java = setup.shipment().java();
-        var _ = sendMissing(shell, List.of(java));
-        return shell.call("unpack_java", java.name(), LinkedJava.name());
     }
 }

@@ -3,6 +3,7 @@ package dev.hypha.cli.internal.run.hosts;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.program.WorkerJars;
+import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,14 +92,32 @@ public final class Shipment {
         return jars;
     }
 
-    synchronized ShippedFile java() throws IOException {
+    /// Returns its home on the host.
+    String findOrSendJava(Machine machine, RemoteShell shell) throws IOException, InterruptedException {
+        String version = Integer.toString(Runtime.version().feature());
+        String found = shell.call("find_java", version, LinkedJava.name());
+        if (!found.isEmpty()) {
+            return found;
+        }
+        String system = shell.call("system");
+        if (!LinkedJava.runsOn(system)) {
+            throw LaunchException.ofWorker("it has no Java " + version + ", and this machine's does not run on "
+                    + system + "; " + machine.remedyForJava());
+        }
+        messages.say(machine.name(), "has no Java " + version + ", and gets a copy of this machine's");
+        ShippedFile archive = java();
+        var _ = sendMissing(machine.name(), shell, List.of(archive));
+        return shell.call("unpack_java", archive.name(), LinkedJava.name());
+    }
+
+    private synchronized ShippedFile java() throws IOException {
         if (java == null) {
             java = ShippedFile.of(LinkedJava.archive(cache), cache);
         }
         return java;
     }
 
-    private List<ShippedFile> hashed(List<Path> paths) throws IOException {
+    List<ShippedFile> hashed(List<Path> paths) throws IOException {
         List<ShippedFile> files = new ArrayList<>();
         for (Path each : paths) {
             files.add(ShippedFile.of(each, cache));

@@ -34,9 +34,13 @@ public final class Tool {
     }
 
     public static Result run(List<String> command, String input, Duration limit) throws InterruptedException {
+        return run(new ProcessBuilder(command), input, limit);
+    }
+
+    public static Result run(ProcessBuilder command, String input, Duration limit) throws InterruptedException {
         Process process;
         try {
-            process = new ProcessBuilder(command).start();
+            process = command.start();
         } catch (IOException e) {
             return new Result(NOT_FOUND, "", String.valueOf(e.getMessage()));
         }
@@ -54,7 +58,8 @@ public final class Tool {
         try {
             return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            return new Result(TIMED_OUT, "", command.getFirst() + " does not answer within " + Durations.text(limit));
+            return new Result(
+                    TIMED_OUT, "", command.command().getFirst() + " does not answer within " + Durations.text(limit));
         } finally {
             process.toHandle().destroyForcibly();
         }

@@ -32,9 +32,6 @@ import java.util.concurrent.atomic.AtomicReference;
 /// It ends with its worker after a farewell, or when the command has been silent for too long. It passes SIGTERM on,
 /// and stays while the worker drains, whose calls may travel through it.
 public final class KeeperMain {
-    /// `host.sh` puts this before the names of variables that are meant for the worker's JVM, and not for this one.
-    private static final String HIDDEN = "FOR_HYPHA_WORKER_";
-
     private static final Duration SECRET_MAX = Duration.ofSeconds(30);
     private static final int STRANGERS_MAX = 16;
 
@@ -84,14 +81,7 @@ public final class KeeperMain {
                 new ProcessBuilder(Arrays.copyOfRange(arguments, 1, arguments.length)).redirectErrorStream(true);
         builder.command()
                 .set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        for (String name : System.getenv().keySet()) {
-            if (name.startsWith(HIDDEN)) {
-                builder.environment()
-                        .put(
-                                name.substring(HIDDEN.length()),
-                                builder.environment().remove(name));
-            }
-        }
+        HiddenVariables.reveal(builder.environment());
         KeeperMain keeper = new KeeperMain(builder.start(), Boolean.parseBoolean(arguments[1]));
         System.exit(keeper.run(Long.parseLong(arguments[0])));
     }

@@ -2,6 +2,8 @@ package dev.hypha.cli.internal.run.kubernetes;
 
 import dev.hypha.cli.internal.run.hosts.Tool;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.support.JsonObject;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,12 +56,21 @@ public record Kubectl(Optional<String> context, Optional<String> namespace) {
     /// Runs a command that prints JSON.
     ///
     /// @throws LaunchException if it fails
-    Json json(String input, String... words) throws InterruptedException {
+    JsonObject json(String input, String... words) throws InterruptedException {
         Tool.Result result = run(input, words);
         if (!result.isSuccess()) {
             throw explain(result.exitCode(), result.errors());
         }
-        return Json.parse(result.output());
+        return parse(result.output());
+    }
+
+    static JsonObject parse(String printed) {
+        try {
+            return JsonObject.parse(printed);
+        } catch (IOException e) {
+            throw LaunchException.ofScheduler(
+                    "kubectl has printed something else than one object of JSON; try 'kubectl version -o json'");
+        }
     }
 
     static boolean isNotFound(Tool.Result result) {

@@ -4,6 +4,7 @@ import dev.hypha.cli.internal.run.hosts.Tool;
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.support.DisplayText;
+import dev.hypha.cli.internal.support.JsonObject;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -114,7 +115,7 @@ final class MissingPods {
     }
 
     private Optional<Refusal> refusalOf(Pod pod) {
-        for (Json state : pod.isWanted() ? pod.waitingStates() : List.<Json>of()) {
+        for (JsonObject state : pod.isWanted() ? pod.waitingStates() : List.<JsonObject>of()) {
             if (state.text("reason").matches(WRONG_IMAGE)) {
                 return Optional.of(new Refusal(
                         "image",
@@ -143,7 +144,7 @@ final class MissingPods {
                         failedPods.size() < FAILED_PODS_MAX * wanted);
     }
 
-    private static String text(Json state) {
+    private static String text(JsonObject state) {
         return state.text("reason") + ": "
                 + (state.has("message") ? state.text("message") : "exit code " + state.text("exitCode"));
     }
@@ -164,7 +165,7 @@ final class MissingPods {
         }
         return !events.isSuccess()
                 ? Optional.empty()
-                : Json.parse(events.output()).objects("items").stream()
+                : Kubectl.parse(events.output()).objects("items").stream()
                         .max(Comparator.comparing(event -> event.text("lastTimestamp")))
                         .map(event -> event.text("message"))
                         .map(cause -> new Refusal(

@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.run.kubernetes;
 
 import dev.hypha.cli.internal.run.workers.MachineEnd;
 import dev.hypha.cli.internal.support.DisplayText;
+import dev.hypha.cli.internal.support.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 /// A pod of the run's Job, as `kubectl get` shows it.
 ///
 /// @param container the name of the worker's, beside which a webhook may have put others
-record Pod(Json json, String container) {
+record Pod(JsonObject json, String container) {
     /// Kubernetes removes a pod well within this time after its last container has ended.
     private static final Duration REMOVAL_MAX = Duration.ofSeconds(10);
 
@@ -100,7 +101,7 @@ record Pod(Json json, String container) {
     }
 
     /// Why its containers wait, each with a `reason` and perhaps a `message`.
-    List<Json> waitingStates() {
+    List<JsonObject> waitingStates() {
         return Stream.of("initContainerStatuses", "containerStatuses")
                 .flatMap(list -> status().objects(list).stream())
                 .map(each -> each.object("state"))
@@ -112,7 +113,7 @@ record Pod(Json json, String container) {
     /// A container that has ended with an error.
     ///
     /// @param state with a `reason`, an `exitCode` and perhaps a `message`
-    record Failed(String container, boolean isOfWorker, Json state) {}
+    record Failed(String container, boolean isOfWorker, JsonObject state) {}
 
     Optional<Failed> failedContainer() {
         return Stream.of("initContainerStatuses", "containerStatuses")
@@ -126,18 +127,18 @@ record Pod(Json json, String container) {
                 .findFirst();
     }
 
-    private Json state() {
+    private JsonObject state() {
         return containerStatus().object("state");
     }
 
-    private Json containerStatus() {
+    private JsonObject containerStatus() {
         return status().objects("containerStatuses").stream()
                 .filter(each -> each.text("name").equals(container))
                 .findAny()
-                .orElseGet(Json::empty);
+                .orElseGet(JsonObject::empty);
     }
 
-    private Json status() {
+    private JsonObject status() {
         return json.object("status");
     }
 }

@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.run.kubernetes;
 
 import dev.hypha.cli.internal.run.workers.WorkerSize;
+import dev.hypha.cli.internal.support.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,19 +54,19 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
     private static final int USER = 10_001;
 
     /// The part `template` of the Job.
-    Json build() throws InterruptedException {
-        Json given = yaml.isPresent() ? TemplateFile.read(yaml.get()) : Json.empty();
-        Json metadata = Json.empty()
+    JsonObject build() throws InterruptedException {
+        JsonObject given = yaml.isPresent() ? TemplateFile.read(yaml.get()) : JsonObject.empty();
+        JsonObject metadata = JsonObject.empty()
                 .set("labels", given.object("metadata").object("labels").fields())
                 .set(
                         "annotations",
                         given.object("metadata").object("annotations").fields());
         metadata.object("labels").setIfMissing("app.kubernetes.io/name", "hypha-run");
-        Json spec = given.object("spec");
+        JsonObject spec = given.object("spec");
         if (spec.objects("containers").isEmpty()) {
-            spec.append("containers", Json.empty().fields());
+            spec.append("containers", JsonObject.empty().fields());
         }
-        Json worker = spec.objects("containers").getFirst();
+        JsonObject worker = spec.objects("containers").getFirst();
         fill(worker);
         mountEmptyFolder(spec, worker, "hypha-run", PRIVATE_FOLDER);
         mountEmptyFolder(spec, worker, "hypha-tmp", "/tmp"); // a policy may make the root read-only
@@ -74,16 +75,16 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
         spec.set("restartPolicy", "Never")
                 .setIfMissing("automountServiceAccountToken", spec.has("serviceAccountName"))
                 .setIfMissing("enableServiceLinks", false);
-        return Json.empty().set("metadata", metadata.fields()).set("spec", spec.fields());
+        return JsonObject.empty().set("metadata", metadata.fields()).set("spec", spec.fields());
     }
 
     /// The name of the worker's container in a pod of [#build].
-    static String containerOf(Json pod) {
+    static String containerOf(JsonObject pod) {
         return pod.object("spec").objects("containers").getFirst().text("name");
     }
 
     /// The image of that container, unless it is Hypha's choice.
-    static Optional<String> imageOf(Json pod) {
+    static Optional<String> imageOf(JsonObject pod) {
         return Optional.of(pod.object("spec").objects("containers").getFirst().text("image"))
                 .filter(image -> !image.equals(defaultImage()));
     }
@@ -93,10 +94,10 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
     }
 
     /// The init container has the worker's user and size, which a policy or a quota may demand.
-    private static void bringJava(String image, Json spec, Json worker) {
+    private static void bringJava(String image, JsonObject spec, JsonObject worker) {
         mountEmptyFolder(spec, worker, "hypha-java", JAVA_FOLDER);
         worker.append("env", Map.of("name", "GRANTED_JAVA", "value", JAVA_FOLDER));
-        Json copier = Json.empty()
+        JsonObject copier = JsonObject.empty()
                 .set("name", "hypha-java")
                 .set("image", image)
                 .set("command", List.of("sh", "-c", COPY_JAVA))
@@ -106,7 +107,7 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
         spec.append("initContainers", copier.fields());
     }
 
-    private void fill(Json container) {
+    private void fill(JsonObject container) {
         image.ifPresent(it -> container.set("image", it));
         container.fields().remove("args");
         container
@@ -118,7 +119,7 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
                 .noneMatch(each -> each.text("name").equals("HOME"))) {
             container.append("env", Map.of("name", "HOME", "value", PRIVATE_FOLDER));
         }
-        Json resources = container.object("resources");
+        JsonObject resources = container.object("resources");
         request(resources, "cpu", size.cpus().map(String::valueOf), "1");
         request(resources, "memory", size.memory().map(bytes -> Math.ceilDiv(bytes, 1 << 20) + "Mi"), "2Gi");
         container.append("env", granted(CPUS, resources, "cpu")).append("env", granted(MEMORY, resources, "memory"));
@@ -129,7 +130,7 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
                 "env", Map.of("name", "RUN_POD", "valueFrom", Map.of("fieldRef", Map.of("fieldPath", "metadata.uid"))));
     }
 
-    private static void mountEmptyFolder(Json spec, Json container, String volume, String path) {
+    private static void mountEmptyFolder(JsonObject spec, JsonObject container, String volume, String path) {
         if (container.objects("volumeMounts").stream()
                 .noneMatch(each -> each.text("mountPath").matches(path + "/?"))) {
             spec.append("volumes", Map.of("name", volume, "emptyDir", Map.of()));
@@ -138,7 +139,7 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
     }
 
     /// Adds what the Pod Security level `restricted` demands, as far as the template leaves it open.
-    private static void restrict(Json own, Json ofPod) {
+    private static void restrict(JsonObject own, JsonObject ofPod) {
         String user = own.has("runAsUser") ? own.text("runAsUser") : ofPod.text("runAsUser");
         if (!own.has("runAsNonRoot") && !ofPod.has("runAsNonRoot") && !user.equals("0")) {
             own.set("runAsNonRoot", true);
@@ -159,14 +160,14 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
     }
 
     /// A variable with the container's limit, or with its request if it has none.
-    private static Map<String, Object> granted(String variable, Json resources, String name) {
+    private static Map<String, Object> granted(String variable, JsonObject resources, String name) {
         String resource = (resources.object("limits").has(name) ? "limits." : "requests.") + name;
         return Map.of("name", variable, "valueFrom", Map.of("resourceFieldRef", Map.of("resource", resource)));
     }
 
     /// Sets the limit too, which a quota may demand.
-    private static void request(Json resources, String name, Optional<String> asked, String otherwise) {
-        List<Json> both = List.of(resources.object("requests"), resources.object("limits"));
+    private static void request(JsonObject resources, String name, Optional<String> asked, String otherwise) {
+        List<JsonObject> both = List.of(resources.object("requests"), resources.object("limits"));
         if (asked.isPresent() || both.stream().noneMatch(each -> each.has(name))) {
             both.forEach(each -> each.set(name, asked.orElse(otherwise)));
         }

@@ -5,6 +5,7 @@ import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.worker.PodExit;
 import dev.hypha.cli.internal.support.DisplayText;
+import dev.hypha.cli.internal.support.JsonObject;
 import dev.hypha.cli.internal.support.JsonOutput;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.io.IOException;
@@ -101,7 +102,7 @@ public final class RunJob implements AutoCloseable {
 
     /// The manifest with which it would be created.
     String describe() throws InterruptedException {
-        Json pod = template.build();
+        JsonObject pod = template.build();
         container = PodTemplate.containerOf(pod);
         image = PodTemplate.imageOf(pod);
         return JsonOutput.of(manifest(pod).fields());
@@ -145,12 +146,12 @@ public final class RunJob implements AutoCloseable {
         createdAt = Instant.now();
         // Validating takes a large download, and only a template can have a wrong field.
         String validation = "--validate=" + template.yaml().isPresent();
-        Json made = kubectl.json(manifest, "create", "--filename=-", "--output=json", validation);
+        JsonObject made = kubectl.json(manifest, "create", "--filename=-", "--output=json", validation);
         kubectl = kubectl.in(made.object("metadata").text("namespace"));
     }
 
     /// With a policy for failures, a pod is replaced only when it has ended, so that its successor fits the quota.
-    private Json manifest(Json pod) {
+    private JsonObject manifest(JsonObject pod) {
         Map<String, Object> disruptions =
                 Map.of("action", "Ignore", "onPodConditions", List.of(Map.of("type", "DisruptionTarget")));
         Map<String, Object> desertion = Map.of(
@@ -161,7 +162,7 @@ public final class RunJob implements AutoCloseable {
                         "containerName", PodTemplate.containerOf(pod),
                         "operator", "In",
                         "values", List.of(PodExit.RUN_IS_OVER)));
-        Json job = Json.empty().set("apiVersion", "batch/v1").set("kind", "Job");
+        JsonObject job = JsonObject.empty().set("apiVersion", "batch/v1").set("kind", "Job");
         job.object("metadata")
                 .set("name", name)
                 .set("labels", pod.object("metadata").object("labels").fields());

@@ -2,6 +2,7 @@ package dev.hypha.cli.internal.run.kubernetes;
 
 import dev.hypha.cli.internal.run.hosts.Tool;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.support.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,7 @@ final class TemplateFile {
     /// Returns an object with the pod's `metadata` and `spec`.
     ///
     /// @throws LaunchException if a part of it would be ignored
-    static Json read(String text) throws InterruptedException {
+    static JsonObject read(String text) throws InterruptedException {
         Tool.Result result = Tool.run(
                 List.of("kubectl", "patch", "--local", "--filename=-", "--type=merge", "--patch={}", "--output=json"),
                 with("apiVersion", "v1", with("kind", "Pod", text)),
@@ -29,9 +30,9 @@ final class TemplateFile {
         } else if (result.output().lines().filter(line -> line.equals("}")).count() != 1) {
             throw wrong("it must have one object");
         }
-        Json object = Json.parse(result.output());
-        Json outer = object.has("template") ? object : object.object("spec");
-        Json pod = outer.has("template") ? outer.object("template") : object;
+        JsonObject object = Kubectl.parse(result.output());
+        JsonObject outer = object.has("template") ? object : object.object("spec");
+        JsonObject pod = outer.has("template") ? outer.object("template") : object;
         check(pod);
         return pod;
     }
@@ -49,13 +50,13 @@ final class TemplateFile {
     }
 
     /// The server checks all that it gets, but it would not get these.
-    private static void check(Json pod) {
+    private static void check(JsonObject pod) {
         for (String field : pod.fields().keySet()) {
             if (!FIELDS.contains(field)) {
                 throw wrong("a Pod has no field " + field + "; it may belong below spec");
             }
         }
-        Json spec = pod.object("spec");
+        JsonObject spec = pod.object("spec");
         if (spec.fields().isEmpty() && pod.object("metadata").fields().isEmpty()) {
             throw wrong("it has neither spec nor metadata");
         }
@@ -63,7 +64,7 @@ final class TemplateFile {
         spec.objects("containers").forEach(each -> checkLists(each, "env", "volumeMounts"));
     }
 
-    private static void checkLists(Json object, String... fields) {
+    private static void checkLists(JsonObject object, String... fields) {
         for (String each : fields) {
             Object value = object.fields().getOrDefault(each, List.of());
             if (!(value instanceof List<?> list)

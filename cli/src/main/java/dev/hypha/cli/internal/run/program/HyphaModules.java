@@ -21,27 +21,30 @@ final class HyphaModules {
         return classPath().flatMap(HyphaModules::moduleIn).distinct().sorted().toList();
     }
 
-    private static Stream<Path> classPath() {
+    static Stream<Path> classPath() {
         return ClassPathEntry.ofThisJvm().stream()
                 .map(each -> each.path().toAbsolutePath().normalize());
     }
 
-    /// The entries that an application sees. The Spring starter stores durable calls in the application's database
-    /// if it finds that module, so it must not find one that the build has not named.
-    static List<ClassPathEntry> visibleTo(Application application) {
+    /// The Spring starter stores durable calls in the application's database if it finds that module, so it must not
+    /// find one that the build has not named.
+    static boolean maySeeDurable(Application application) {
         List<String> names = application.libraries().stream()
                 .map(jar -> String.valueOf(jar.getFileName()))
                 .toList();
-        return names.stream().anyMatch(name -> name.startsWith("spring-boot-starter-"))
-                        && names.stream().noneMatch(name -> name.matches("durable-\\d.*"))
-                ? ClassPathEntry.ofThisJvm().stream()
-                        .filter(each ->
-                                moduleIn(each.path().toAbsolutePath()).noneMatch(name -> name.startsWith("durable")))
-                        .toList()
-                : ClassPathEntry.ofThisJvm();
+        return names.stream().noneMatch(name -> name.startsWith("spring-boot-starter-"))
+                || names.stream().anyMatch(name -> name.matches("durable-\\d.*"));
     }
 
-    private static Stream<String> moduleIn(Path entry) {
+    /// The entries that a program sees.
+    static List<ClassPathEntry> visible(boolean withDurable) {
+        return ClassPathEntry.ofThisJvm().stream()
+                .filter(each -> withDurable
+                        || moduleIn(each.path().toAbsolutePath()).noneMatch(name -> name.startsWith("durable")))
+                .toList();
+    }
+
+    static Stream<String> moduleIn(Path entry) {
         return MODULE.matcher(entry.toString().replace('\\', '/'))
                 .results()
                 .map(found -> found.group(found.group(1) == null ? 2 : 1));

@@ -1,8 +1,8 @@
 package dev.hypha.cli.internal.run.program;
 
 import dev.hypha.cli.internal.classpath.ClassPathEntry;
-import dev.hypha.cli.internal.classpath.FunctionsLoader;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.support.SmallArchive;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -144,12 +144,12 @@ public record ProgramReader(RunCache cache, PrintWriter warnings, Map<String, St
         for (Path each : resolved) {
             jars.add(copies.of(each));
         }
-        return new Program(
-                List.copyOf(jars),
-                mainClass,
-                new FunctionsLoader(
-                                jars.stream().map(ClassPathEntry::new).toList(), HyphaModules.visibleTo(application))
-                        .forRun());
+        Program program = Program.of(List.copyOf(jars), mainClass, HyphaModules.maySeeDurable(application));
+        if (SmallArchive.isInUse()) {
+            WorkerJars.missingClassOf(program, cache)
+                    .ifPresent(name -> warnings.println("hypha: " + SmallArchive.lacks(name)));
+        }
+        return program;
     }
 
     private void addLibraries(String given, Set<Path> jars) throws IOException {

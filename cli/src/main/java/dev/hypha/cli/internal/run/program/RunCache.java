@@ -132,7 +132,7 @@ public final class RunCache {
     }
 
     /// Whether a file is one of the cache, which never changes.
-    boolean has(Path file) {
+    public boolean has(Path file) {
         return file.normalize().startsWith(root.normalize());
     }
 

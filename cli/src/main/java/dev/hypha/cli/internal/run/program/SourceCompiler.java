@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.cli.internal.classpath.ClassJars;
 import dev.hypha.cli.internal.classpath.ClassPathEntry;
 import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.support.SmallArchive;
 import dev.hypha.spi.internal.Digest;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -37,7 +38,10 @@ record SourceCompiler(RunCache cache, PrintWriter output) {
             if (!result.succeeded()) {
                 throw LaunchException.ofProgram(
                         "the program does not compile; correct it, or name its other .java files,"
-                                + " and its libraries with //DEPS or --class-path");
+                                + " and its libraries with //DEPS or --class-path"
+                                + (SmallArchive.isInUse()
+                                        ? ". " + SmallArchive.lacks("most of Hypha's libraries")
+                                        : ""));
             }
             ClassJars.pack(result.classes(), jar);
         });

@@ -38,12 +38,17 @@ public final class WorkerJars {
 
     /// The core, the jars whose classes the program names, directly or through others of them, and their plug-ins.
     public static List<Path> of(Program program, RunCache cache) throws IOException {
+        return asJars(entriesOf(program, cache), cache);
+    }
+
+    /// The same as entries of this JVM's class path, which may be folders.
+    static List<Path> entriesOf(Program program, RunCache cache) throws IOException {
         return choose(program.jars(), _ -> true, program, cache);
     }
 
     /// The libraries of others that the program's own code takes from Hypha. A unit does not see those of its node.
     public static List<Path> forUnit(Program program, RunCache cache) throws IOException {
-        return choose(program.jars().subList(0, 1), WorkerJars::isLibrary, program, cache);
+        return asJars(choose(program.jars().subList(0, 1), WorkerJars::isLibrary, program, cache), cache);
     }
 
     private static List<Path> choose(List<Path> users, Predicate<Path> mayBeChosen, Program program, RunCache cache)
@@ -70,13 +75,24 @@ public final class WorkerJars {
                 }
             }
         }
+        return all.stream().filter(needed::contains).toList();
+    }
+
+    private static List<Path> asJars(List<Path> entries, RunCache cache) throws IOException {
         List<Path> jars = new ArrayList<>();
-        for (Path each : all) {
-            if (needed.contains(each)) {
-                jars.add(cache.asJar(each));
-            }
+        for (Path each : entries) {
+            jars.add(cache.asJar(each));
         }
         return jars;
+    }
+
+    /// A class of Hypha that the program names, and that this installation lacks.
+    static Optional<String> missingClassOf(Program program, RunCache cache) throws IOException {
+        return usedBy(program.jars().getFirst(), cache).stream()
+                .filter(used ->
+                        used.startsWith("dev/hypha/") && program.classes().findResource(used) == null)
+                .map(used -> used.replace(".class", "").replace('/', '.'))
+                .findFirst();
     }
 
     private static boolean isPlugIn(Path jar, Set<Path> of, Program program, RunCache cache) throws IOException {

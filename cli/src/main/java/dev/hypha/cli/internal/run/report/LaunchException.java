@@ -40,6 +40,20 @@ public final class LaunchException extends RuntimeException {
         return new LaunchException(OF_SCHEDULER + problem, true);
     }
 
+    public static LaunchException ofDetachedRun(String problem) {
+        return new LaunchException("HYP-LAUNCH-011 " + problem, false);
+    }
+
+    /// The same, with the name of its host in front.
+    public LaunchException on(String host) {
+        return new LaunchException(host + ": " + getMessage(), mayPass);
+    }
+
+    /// One that another JVM has reported.
+    public static LaunchException reported(String message) {
+        return new LaunchException(message, false);
+    }
+
     /// The same, but not worth another attempt.
     public static LaunchException finalOf(LaunchException problem) {
         return new LaunchException(String.valueOf(problem.getMessage()), false);

@@ -165,7 +165,8 @@ public final class Summary implements RuntimeListener {
                 + (more > 0 ? ", and " + Messages.number(more) + " more, which --report FILE lists" : "");
     }
 
-    private String headline() {
+    /// The first line of [#text].
+    public synchronized String headline() {
         StringJoiner byOutcome = new StringJoiner(", ", ": ", "").setEmptyValue("");
         outcomes.forEach((kind, calls) -> byOutcome.add(Messages.number(calls) + " " + words(kind)));
         long unfinished = spawned.sum() - sum(outcomes);

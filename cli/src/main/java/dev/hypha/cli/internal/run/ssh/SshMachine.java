@@ -41,12 +41,19 @@ public final class SshMachine implements Machine {
     private final Map<String, Semaphore> logins;
 
     private final LoginPauses pauses;
+    private final List<String> moreOptions;
 
     // Null until the first login.
     private @Nullable SshConfig config;
     private List<String> optionsForProxy = List.of();
 
-    private SshMachine(SshTarget target, WorkerSize size, Map<String, Semaphore> logins, Messages messages) {
+    private SshMachine(
+            SshTarget target,
+            WorkerSize size,
+            Map<String, Semaphore> logins,
+            List<String> moreOptions,
+            Messages messages) {
+        this.moreOptions = moreOptions;
         this.target = target;
         this.size = size;
         this.logins = logins;
@@ -57,8 +64,14 @@ public final class SshMachine implements Machine {
     public static List<SshMachine> of(List<SshTarget> targets, WorkerSize size, Messages messages) {
         Map<String, Semaphore> logins = new ConcurrentHashMap<>();
         return targets.stream()
-                .map(each -> new SshMachine(each, size, logins, messages))
+                .map(each -> new SshMachine(each, size, logins, List.of(), messages))
                 .toList();
+    }
+
+    /// The machine of `--on`. The user's agent would leave with the user, so a run must do without it from the start.
+    public static SshMachine withoutAgent(SshTarget target, Messages messages) {
+        WorkerSize any = new WorkerSize(Optional.empty(), Optional.empty());
+        return new SshMachine(target, any, new ConcurrentHashMap<>(), List.of("-a", "-x"), messages);
     }
 
     @Override
@@ -120,7 +133,7 @@ public final class SshMachine implements Machine {
     }
 
     private List<String> command() {
-        return Stream.of(List.of("ssh"), OPTIONS, optionsForProxy, target.arguments(), List.of("exec sh"))
+        return Stream.of(List.of("ssh"), OPTIONS, moreOptions, optionsForProxy, target.arguments(), List.of("exec sh"))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -53,6 +53,17 @@ public record SshTarget(String name, List<String> arguments) {
         return List.copyOf(targets.values());
     }
 
+    /// Reads the one host of `--on`.
+    ///
+    /// @throws IllegalArgumentException if it is malformed
+    public static SshTarget ofOn(String host, Optional<Path> config) {
+        if (!FORM.matcher(host).matches()) {
+            throw new IllegalArgumentException(
+                    "--on needs one host, as in login, ann@login or login:2222, was '" + DisplayText.line(host) + "'");
+        }
+        return parse(host, config).getFirst();
+    }
+
     private static Matcher match(String host, String place) {
         Matcher parts = FORM.matcher(host);
         if (!parts.matches()) {

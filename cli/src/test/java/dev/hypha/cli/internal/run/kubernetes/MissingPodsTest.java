@@ -30,7 +30,7 @@ class MissingPodsTest {
 
     private static Pod pod(String name, String status) {
         String text = "{'metadata': {'name': '" + name + "'}, 'status': " + status + "}";
-        return new Pod(Json.parse(text.replace('\'', '"')), "worker");
+        return new Pod(Kubectl.parse(text.replace('\'', '"')), "worker");
     }
 
     private boolean isHopelessAfterAMinute(List<Pod> pods) throws InterruptedException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hypha.cli.internal.run.report.LaunchException;
 import dev.hypha.cli.internal.run.workers.WorkerSize;
+import dev.hypha.cli.internal.support.JsonObject;
 import dev.hypha.testkit.internal.Installed;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +28,13 @@ class PodTemplateTest {
         assumeTrue(Installed.program("kubectl").isPresent(), "this test needs kubectl");
     }
 
-    private static Json build(String yaml, WorkerSize size) throws InterruptedException {
+    private static JsonObject build(String yaml, WorkerSize size) throws InterruptedException {
         return new PodTemplate(Optional.of(yaml), Optional.empty(), Optional.empty(), size).build();
     }
 
     @Test
     void optionsOverrideTheTemplateWhichOverridesTheDefaults() throws InterruptedException {
-        Json pod = build("""
+        JsonObject pod = build("""
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: mine, labels: {team: photos}}
@@ -50,8 +51,8 @@ class PodTemplateTest {
                     - {name: proxy, image: proxy}
                 """, new WorkerSize(Optional.of(8), Optional.empty()));
 
-        Json spec = pod.object("spec");
-        Json worker = spec.objects("containers").getFirst();
+        JsonObject spec = pod.object("spec");
+        JsonObject worker = spec.objects("containers").getFirst();
         assertEquals(
                 Map.of("team", "photos", "app.kubernetes.io/name", "hypha-run"),
                 pod.object("metadata").object("labels").fields());
@@ -77,7 +78,7 @@ class PodTemplateTest {
 
     @Test
     void aPartOfASecurityContextKeepsTheOtherDefaults() throws InterruptedException {
-        Json worker = workerOf("""
+        JsonObject worker = workerOf("""
                 spec:
                   securityContext: {fsGroup: 2000}
                   containers: [{securityContext: {readOnlyRootFilesystem: true}}]
@@ -105,7 +106,8 @@ class PodTemplateTest {
     @ParameterizedTest
     @ValueSource(strings = {"runAsUser: 0", "runAsUser: 1000", "runAsNonRoot: true"})
     void aTemplateThatSpeaksOfTheUserChoosesIt(String field) throws InterruptedException {
-        Json security = workerOf("spec: {securityContext: {" + field + "}}").object("securityContext");
+        JsonObject security =
+                workerOf("spec: {securityContext: {" + field + "}}").object("securityContext");
 
         assertEquals("", security.text("runAsUser"));
         assertEquals(field.endsWith("1000"), security.has("runAsNonRoot"));
@@ -113,7 +115,7 @@ class PodTemplateTest {
 
     @Test
     void aWorkerIsToldItsLimitOrElseItsRequest() throws InterruptedException {
-        Json worker = workerOf(
+        JsonObject worker = workerOf(
                 "spec: {containers: [{resources: {requests: {cpu: 2, memory: 256Mi}, limits: {memory: 4Gi}}}]}");
 
         assertEquals(
@@ -127,7 +129,7 @@ class PodTemplateTest {
                         .toList());
     }
 
-    private static Json workerOf(String yaml) throws InterruptedException {
+    private static JsonObject workerOf(String yaml) throws InterruptedException {
         return build(yaml, NO_SIZE).object("spec").objects("containers").getFirst();
     }
 

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.Digest;
 import dev.hypha.spi.internal.FileTree;
+import dev.hypha.spi.internal.MachineName;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.TemporaryFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,14 +70,8 @@ final class CommonResults {
     /// It names the machine, because a lock on a shared disk may count only there. Another machine would take a
     /// folder that is in use for that of a killed program.
     private static String prefix() {
-        String machine;
-        try {
-            machine = Files.readString(Path.of("/proc/sys/kernel/hostname"));
-        } catch (IOException e) {
-            machine = System.getenv("COMPUTERNAME") + " " + System.getProperty("user.home");
-        }
         return FileTree.COMMON_RESULTS
-                + Digest.of(ByteBuffer.wrap(machine.getBytes(UTF_8))).substring(0, MACHINE_CHARS) + "-";
+                + Digest.of(ByteBuffer.wrap(MachineName.get().getBytes(UTF_8))).substring(0, MACHINE_CHARS) + "-";
     }
 
     synchronized void close() {
