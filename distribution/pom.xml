@@ -12,7 +12,7 @@
 
   <artifactId>distribution</artifactId>
   <name>Hypha :: distribution</name>
-  <description>The folder target/hypha, which runs without a checkout, and the tests of the files in deploy</description>
+  <description>The folders target/hypha and target/hypha-small, which run without a checkout, and the tests of the files in deploy</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -171,6 +171,9 @@
                 <fileset>
                   <directory>${project.build.directory}/hypha</directory>
                 </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/hypha-small</directory>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
@@ -235,6 +238,7 @@
                 <argument>dev.hypha.distribution.Packaging</argument>
                 <argument>..</argument>
                 <argument>target/hypha</argument>
+                <argument>target/hypha-small</argument>
                 <argument>target/licenses/libraries.tsv</argument>
                 <argument>../dependencies/resolver/target/licenses/libraries.tsv</argument>
               </arguments>

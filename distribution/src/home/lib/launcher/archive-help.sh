@@ -3,11 +3,17 @@
 
 archive_usage() {
     printf 'Usage: hypha COMMAND [ARGUMENTS]\n\n'
-    list_commands
+    local more="Nodes and the console load your functions from the jars in $ROOT/functions."
+    if is_small; then
+        list_group 'Commands of this small archive' "$SMALL_COMMANDS"
+        more="Nodes, the console and the libraries are in the full archive, hypha-$(version).tar.gz."
+    else
+        list_commands
+        echo
+    fi
     cat <<END
-
 hypha COMMAND --help shows the options, and hypha --version the version. The manual begins in README.md.
-Nodes and the console load your functions from the jars in $ROOT/functions.
+$more
 
 Environment:
   JAVA_HOME          a Java 25; if it is not set or an older version, the launcher looks for one
