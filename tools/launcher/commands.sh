@@ -91,8 +91,8 @@ Workers that start and end with the program:
                                for more.
       --workdir=DIR          The folder on each host in which functions run
                                (default: the home).
-      --common=DIR           A folder that the hosts have too, whose files then
-                               do not travel; repeat for more.
+      --common=PLACE         A folder or an s3:// prefix that the hosts reach
+                               too, so files do not travel; repeatable.
       --host-defaults        Let hosts keep their own time zone and locale.
       --prepare=COMMAND      A command of the shell that sets variables on each
                                host, as in 'module load ffmpeg'.

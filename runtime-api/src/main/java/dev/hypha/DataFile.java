@@ -3,6 +3,7 @@ package dev.hypha;
 import dev.hypha.spi.FileContent;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A file or a folder as an argument or a result of a call, also within records and collections. It streams from disk
@@ -35,6 +36,27 @@ public final class DataFile {
         return new DataFile(FileContent.of(path));
     }
 
+    /// Names a file, a folder or an object of a bucket, without reading it. An object needs the artifact `storage-s3`
+    /// on this node alone. It stands for the version that the store has at its first use, and a call fails if that
+    /// is gone before it has travelled.
+    ///
+    /// @param location a path, or `s3://bucket/key` without any escaping
+    /// @return an object that equals any other of this location
+    /// @throws IllegalArgumentException for another kind of address
+    public static DataFile at(String location) {
+        return new DataFile(FileContent.at(location));
+    }
+
+    /// Lists the files in a folder, or the objects below a prefix that have no further slash in their keys.
+    ///
+    /// @param location a path, or `s3://bucket/prefix`
+    /// @return them in the order of their names, without folders
+    /// @throws IOException also if the folder is missing, or no key has that prefix
+    /// @throws IllegalArgumentException for another kind of address
+    public static List<DataFile> list(String location) throws IOException {
+        return FileContent.list(location).stream().map(DataFile::new).toList();
+    }
+
     /// The last part of the path from which it was made, on whichever node.
     ///
     /// @return such as `holiday.avi`
@@ -42,9 +64,10 @@ public final class DataFile {
         return content.name();
     }
 
-    /// Where it is on this machine. That changes when [#saveAs] moves a result.
+    /// Where it is on this machine. That changes when [#saveAs] moves a result. An object is downloaded first.
     ///
     /// @return an absolute path
+    /// @throws java.io.UncheckedIOException if that download fails
     /// @throws IllegalStateException in the constructor of a record that is on its way to another node
     public Path path() {
         return content.path();
@@ -61,6 +84,16 @@ public final class DataFile {
         return of(target);
     }
 
+    /// The same for a target that may be an object of a bucket. What lies in that store already is copied within it.
+    ///
+    /// @param location a path, or `s3://bucket/key`. An object there is replaced
+    /// @return the target
+    /// @throws IOException also if a folder should become an object
+    /// @throws IllegalArgumentException for another kind of address
+    public DataFile saveAs(String location) throws IOException {
+        return new DataFile(content.saveAs(location));
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof DataFile file && content.equals(file.content);
@@ -71,7 +104,7 @@ public final class DataFile {
         return content.hashCode();
     }
 
-    /// Its path.
+    /// Its path, or its location in a bucket.
     @Override
     public String toString() {
         return content.toString();

@@ -212,6 +212,18 @@ public interface JoinScope<R> extends AutoCloseable {
         throw new UnsupportedOperationException(getClass().getName() + " cannot remember results");
     }
 
+    /// The same as [#remember(Path)] for a place that may be in a bucket, which needs the artifact `storage-s3`.
+    ///
+    /// @param location a path, or `s3://bucket/prefix`
+    /// @return this scope
+    /// @throws IllegalArgumentException for another kind of address
+    /// @throws IllegalStateException if the scope has a folder, or has spawned a call
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default JoinScope<R> remember(String location) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot remember results");
+    }
+
     /// Lets [#remember] also take results that were made with other code or settings, as after a fix for the one
     /// input that has failed. Of several, it takes the newest. A new `version` of the function still runs its calls
     /// again. The system property `hypha.remember.keep=true` does the same for all scopes.

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /// This JVM reaches none of its addresses. Programs do, behind the words of [#onNode] or [#onUsersMachine]. There is no
 /// registry, so a pod can use only imported images, and none with the tag `latest`.
 final class KubernetesCluster implements AutoCloseable {
+    static final String NODE = "10.99.0.1";
+
     private static final Path SCRIPTS = Checkout.file("distribution/src/test/servers");
     private static final List<String> ON_PATH = List.of(
             "kubectl",
@@ -144,6 +146,24 @@ final class KubernetesCluster implements AutoCloseable {
     /// Drops all packets from one pod to another, or lets them pass again.
     void blockBetweenPods(boolean blocked) throws InterruptedException {
         drop("between_pods", blocked);
+    }
+
+    /// Lets pods and the user's machine reach a port of the node's loopback at [#NODE], and counts the user's bytes.
+    void expose(int port) throws InterruptedException {
+        runOnNode("sh", "-c", "echo 1 >/proc/sys/net/ipv4/conf/all/route_localnet");
+        runOnNode("/usr/sbin/nft", """
+                add counter ip cluster port_%1$d
+                add chain ip cluster to_%1$d { type nat hook prerouting priority -100; }
+                add rule ip cluster to_%1$d tcp dport %1$d dnat to 127.0.0.1
+                insert rule ip cluster input iifname uplink tcp dport %1$d counter name port_%1$d accept
+                insert rule ip cluster output oifname uplink tcp sport %1$d counter name port_%1$d
+                """.formatted(port));
+    }
+
+    /// What the user's machine has sent to an exposed port, and received from it.
+    long usersBytesAt(int port) throws InterruptedException {
+        String counter = runOnNode("/usr/sbin/nft", "list counter ip cluster port_" + port);
+        return Long.parseLong(counter.replaceAll("(?s).*bytes (\\d+).*", "$1"));
     }
 
     private void drop(String chain, boolean all) throws InterruptedException {

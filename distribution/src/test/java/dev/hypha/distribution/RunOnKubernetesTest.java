@@ -4,6 +4,7 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,6 +110,47 @@ class RunOnKubernetesTest extends SchedulerSuite {
         user.evict(Await.value(() -> user.list("pods"), pods -> pods.size() == 1)
                 .getFirst()
                 .replace("pod/", ""));
+    }
+
+    @Test
+    @Tag("long")
+    void hostsConvertObjectsByThemselvesWhileTheStoreRestartsAndOneIsReplaced() throws Exception {
+        BucketServer store = closeAtEnd(new BucketServer(folder.resolve("store"), cluster.onNode()));
+        cluster.expose(store.port);
+        variables.putAll(store.variables(KubernetesCluster.NODE));
+        Path in = Files.createDirectory(folder.resolve("in"));
+        long bytes = writeNoise(in.resolve("x in parts"), 70_000_000);
+        for (int i = 0; i < 12; i++) {
+            bytes += writeNoise(in.resolve("-" + i + " a+b%20c&d?e#f"), 5_000_000);
+        }
+        Path edits = Files.createDirectory(folder.resolve("edits"));
+        Files.writeString(in.resolve("notes"), "tea");
+        Files.writeString(edits.resolve("notes"), "rum");
+        store.copy(in, "s3://hypha/in");
+        Path pausing = Files.writeString(
+                folder.resolve("Compress.java"),
+                Files.readString(BucketRunTest.SAMPLE)
+                        .replace("String out =", "IO.readln(\"listed\\n\"); String out ="));
+        ChildJvm run = start(2, "--common", "s3://hypha/tmp", pausing, "s3://hypha/in", "s3://hypha/out");
+
+        run.await("listed");
+        store.copy(edits, "s3://hypha/in");
+        tell(run, "");
+        Await.until(run::output, () -> store.count("s3://hypha/out/.remembered/result-files") >= 4);
+        store.restart();
+
+        assertHas(run.endsWith(1), "13 succeeded", "s3://hypha/in/notes was replaced");
+        assertTrue(cluster.usersBytesAt(store.port) < bytes / 100, cluster.usersBytesAt(store.port) + " bytes");
+        Files.delete(in.resolve("notes"));
+        store.assertCompressed(in, "s3://hypha/out");
+        assertEquals(0, store.count("s3://hypha/tmp"));
+    }
+
+    private static int writeNoise(Path file, int bytes) throws IOException {
+        byte[] content = new byte[bytes];
+        new Random(file.getFileName().hashCode()).nextBytes(content);
+        Files.write(file, content);
+        return bytes;
     }
 
     @Test

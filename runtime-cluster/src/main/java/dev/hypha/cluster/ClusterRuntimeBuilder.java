@@ -16,6 +16,7 @@ import dev.hypha.security.policy.PolicyAuthorizer;
 import dev.hypha.spi.Catalogue;
 import dev.hypha.spi.NodeSetup;
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.spi.internal.FileLocations;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Transport;
 import java.nio.file.Path;
@@ -510,6 +511,27 @@ public final class ClusterRuntimeBuilder {
                 (_, _) -> folders.isEmpty()
                         ? null
                         : folders.stream().map(Path::toString).collect(Collectors.joining(",")));
+        return this;
+    }
+
+    /// Sets `blobs.common-bucket`: workers that have [#storeServers] write the files of this node's results there.
+    ///
+    /// @param prefix such as `s3://films/tmp`; none by default
+    /// @return this
+    /// @throws IllegalArgumentException if it has another form
+    public ClusterRuntimeBuilder commonBucket(String prefix) {
+        settings.services.put(
+                "blobs.common-bucket", FileLocations.prefixOf(prefix).toString());
+        return this;
+    }
+
+    /// Sets `blobs.store-servers`: this worker reads and writes objects by itself, at addresses that callers sign.
+    ///
+    /// @param servers such as `https://s3.example.org`, which includes the hosts below it, or `*`; none by default
+    /// @return this
+    public ClusterRuntimeBuilder storeServers(List<String> servers) {
+        settings.services.compute(
+                "blobs.store-servers", (_, _) -> servers.isEmpty() ? null : String.join(",", servers));
         return this;
     }
 

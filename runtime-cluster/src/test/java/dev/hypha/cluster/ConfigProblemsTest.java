@@ -42,7 +42,8 @@ class ConfigProblemsTest {
                         || !key.text().matches("(jobs|durable|s3|coordination.etcd|coordination.redis)\\..*"))
                 .filter(key -> !key.text()
                         .matches("cluster|application-version|log.context-keys|checkpoint.(?!store).*"
-                                + "|coordination.algorithm|rollout.allow|blobs.common-folders|units.trusted-keys"));
+                                + "|coordination.algorithm|rollout.allow|units.trusted-keys"
+                                + "|blobs.(common-folders|common-bucket|store-servers)"));
     }
 
     @ParameterizedTest

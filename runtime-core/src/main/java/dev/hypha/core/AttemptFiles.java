@@ -6,7 +6,7 @@ import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.TaskFolder;
-import dev.hypha.core.internal.caller.ResultFolders;
+import dev.hypha.core.internal.caller.UnsavedResults;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.scheduling.FileWait;
 import dev.hypha.spi.internal.DataFiles;
@@ -30,7 +30,7 @@ final class AttemptFiles implements FileWait {
     final AttemptInputs inputs;
 
     /// Of the calls that it spawns outside a scope.
-    final ResultFolders results = new ResultFolders();
+    final UnsavedResults results = new UnsavedResults();
 
     private final Execution call;
     private @Nullable TaskFolder folder;
@@ -124,7 +124,7 @@ final class AttemptFiles implements FileWait {
             files.put(reference, snapshot);
             return DataFiles.of(reference);
         } catch (IOException e) {
-            throw refusal("HYP-FILE-001", DataFiles.localOf(file).trouble(e));
+            throw refusal("HYP-FILE-001", DataFiles.placedOf(file).trouble(e));
         }
     }
 

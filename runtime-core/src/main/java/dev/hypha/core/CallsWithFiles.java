@@ -3,7 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.callee.CallRefusedException;
-import dev.hypha.core.internal.caller.ResultFolders;
+import dev.hypha.core.internal.caller.UnsavedResults;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.spi.FunctionOptions;
 import dev.hypha.spi.internal.DataFiles;
@@ -61,11 +61,11 @@ final class CallsWithFiles {
     }
 
     /// Without a scope or a parent, results last as long as the folder of the node.
-    private static ResultFolders ownerOf(SpawnedCall<?> call) {
+    private static UnsavedResults ownerOf(SpawnedCall<?> call) {
         @Nullable Execution parent = call.parentExecution();
-        return ResultFolders.OF_SCOPE.isBound()
-                ? ResultFolders.OF_SCOPE.get()
-                : parent != null ? parent.files().results : new ResultFolders();
+        return UnsavedResults.OF_SCOPE.isBound()
+                ? UnsavedResults.OF_SCOPE.get()
+                : parent != null ? parent.files().results : new UnsavedResults();
     }
 
     /// Gives a copy the files of its original. The copy must then be spawned or [ended][#end].

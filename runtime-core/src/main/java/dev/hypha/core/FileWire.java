@@ -87,6 +87,11 @@ final class FileWire<E extends FileCarrier.End> implements FileCarrier.Wire {
     }
 
     @Override
+    public boolean peerKnowsAddresses() {
+        return (connection.peer().features() & Features.SIGNED_ADDRESSES) != 0;
+    }
+
+    @Override
     public void signal(Consumer<WireWriter> message) {
         connection.send(new Frame(message, true, () -> {}));
     }

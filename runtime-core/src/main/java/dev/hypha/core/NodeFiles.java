@@ -90,6 +90,12 @@ final class NodeFiles {
             return true;
         }
 
+        /// A node needs no address from itself.
+        @Override
+        public boolean peerKnowsAddresses() {
+            return false;
+        }
+
         @Override
         public void signal(Consumer<WireWriter> message) {
             WireWriter out = Isolation.writer(values);

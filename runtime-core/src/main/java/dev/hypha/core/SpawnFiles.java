@@ -5,13 +5,15 @@ import dev.hypha.Failure;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.caller.FileTravels;
-import dev.hypha.core.internal.caller.ResultFolders;
+import dev.hypha.core.internal.caller.UnsavedResults;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.internal.DataFiles;
+import dev.hypha.spi.internal.FilePlace;
 import dev.hypha.spi.internal.FileReference;
 import dev.hypha.spi.internal.FileSnapshot;
-import dev.hypha.spi.internal.LocalFile;
-import dev.hypha.spi.internal.TemporaryFolder;
+import dev.hypha.spi.internal.ObjectFile;
+import dev.hypha.spi.internal.PlacedFile;
+import dev.hypha.spi.internal.StoredObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,25 +29,31 @@ import org.jspecify.annotations.Nullable;
 final class SpawnFiles implements FileCarrier.Spawned {
     private final SpawnedCall<?> call;
     private final Map<String, FileSnapshot> arguments;
-    private final ResultFolders owner;
+    private final Map<String, StoredObject> objects;
+    private final UnsavedResults owner;
     private final List<Runnable> pins = new ArrayList<>();
-    private final Map<FileReference, Path> results = new HashMap<>();
+    private final Map<FileReference, FileCarrier.Received> results = new HashMap<>();
     private final FileTravels travels = new FileTravels();
     private boolean ended;
 
     /// @param owner deletes the files of the result
-    SpawnFiles(SpawnedCall<?> call, ResultFolders owner) {
-        this(call, new ConcurrentHashMap<>(), owner);
+    SpawnFiles(SpawnedCall<?> call, UnsavedResults owner) {
+        this(call, new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), owner);
     }
 
-    private SpawnFiles(SpawnedCall<?> call, Map<String, FileSnapshot> arguments, ResultFolders owner) {
+    private SpawnFiles(
+            SpawnedCall<?> call,
+            Map<String, FileSnapshot> arguments,
+            Map<String, StoredObject> objects,
+            UnsavedResults owner) {
         this.call = call;
         this.arguments = arguments;
+        this.objects = objects;
         this.owner = owner;
     }
 
     SpawnFiles forCopy(SpawnedCall<?> copy) {
-        return new SpawnFiles(copy, arguments, owner);
+        return new SpawnFiles(copy, arguments, objects, owner);
     }
 
     SpawnedCall<?> call() {
@@ -66,24 +74,43 @@ final class SpawnFiles implements FileCarrier.Spawned {
     }
 
     private DataFile offer(DataFile file) {
-        Runnable pin = DataFiles.localOf(file).pin();
+        PlacedFile placed = DataFiles.placedOf(file);
+        Runnable pin = placed.pin();
         synchronized (this) {
             pins.add(pin);
         }
         try {
-            FileSnapshot snapshot = FileSnapshot.of(file.path());
-            String key = snapshot.identity();
-            arguments.put(key, snapshot);
-            return DataFiles.of(new FileReference(key, snapshot.tree().room(), file.name()));
+            return DataFiles.of(
+                    switch (placed.place()) {
+                        case FilePlace.OnDisk(Path path) -> offer(FileSnapshot.of(path), file.name());
+                        case ObjectFile object -> offer(object.version(), file.name());
+                    });
         } catch (IOException e) {
-            throw new CallRefusedException(new Failure.Incompatible(
-                    "HYP-FILE-001", DataFiles.localOf(file).trouble(e), false));
+            throw new CallRefusedException(new Failure.Incompatible("HYP-FILE-001", placed.trouble(e), false));
         }
+    }
+
+    private FileReference offer(FileSnapshot snapshot, String name) {
+        String key = snapshot.identity();
+        arguments.put(key, snapshot);
+        return new FileReference(key, snapshot.tree().room(), name);
+    }
+
+    private FileReference offer(StoredObject object, String name) throws IOException {
+        ObjectFile.checkName(name);
+        FileReference reference = FileReference.of(object, name);
+        objects.put(reference.key(), object);
+        return reference;
     }
 
     @Override
     public Optional<FileSnapshot> argument(String key) {
         return Optional.ofNullable(arguments.get(key));
+    }
+
+    @Override
+    public Optional<StoredObject> object(String key) {
+        return Optional.ofNullable(objects.get(key));
     }
 
     // ---- moves
@@ -108,13 +135,13 @@ final class SpawnFiles implements FileCarrier.Spawned {
     // ---- the result
 
     @Override
-    public void received(FileReference file, Path folder) {
+    public void received(FileReference file, FileCarrier.Received result) {
         synchronized (this) {
-            if (!ended && results.putIfAbsent(file, folder) == null) {
+            if (!ended && results.putIfAbsent(file, result) == null) {
                 return;
             }
         }
-        TemporaryFolder.delete(folder);
+        result.deleting().run();
     }
 
     /// Returns the result with the received files in the place of its references.
@@ -127,22 +154,21 @@ final class SpawnFiles implements FileCarrier.Spawned {
     }
 
     private DataFile take(DataFile reference) {
-        @Nullable Path folder;
+        FileCarrier.@Nullable Received file;
         synchronized (this) {
-            folder = results.remove((FileReference) DataFiles.contentOf(reference));
+            file = results.remove((FileReference) DataFiles.contentOf(reference));
         }
-        if (folder == null) {
+        if (file == null) {
             throw new WireException("it names the file " + reference.name() + ", which has not arrived");
         }
-        owner.add(folder);
-        ResultFolders deleting = owner; // so that the file does not keep the call in memory
-        return DataFiles.of(
-                LocalFile.ofResult(reference.name(), folder.resolve(reference.name()), () -> deleting.delete(folder)));
+        owner.add(file);
+        UnsavedResults deleting = owner; // so that the file does not keep the call in memory
+        return DataFiles.of(PlacedFile.ofResult(reference.name(), file.place(), () -> deleting.delete(file)));
     }
 
     /// Frees the arguments, and deletes what failed attempts have sent. Does not block.
     void end() {
-        List<Path> left;
+        List<FileCarrier.Received> left;
         synchronized (this) {
             ended = true;
             pins.forEach(Runnable::run);
@@ -151,7 +177,7 @@ final class SpawnFiles implements FileCarrier.Spawned {
             results.clear();
         }
         if (!left.isEmpty()) {
-            Thread.startVirtualThread(() -> left.forEach(TemporaryFolder::delete));
+            Thread.startVirtualThread(() -> left.forEach(each -> each.deleting().run()));
         }
     }
 }

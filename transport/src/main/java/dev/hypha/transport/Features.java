@@ -87,6 +87,9 @@ public final class Features {
     /// A FILE may be about a file in a common folder.
     public static final long COMMON_FOLDERS = 1 << 27;
 
+    /// A FILE may be about an object that its callee reads or writes at a signed address.
+    public static final long SIGNED_ADDRESSES = 1 << 28;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -115,6 +118,7 @@ public final class Features {
             | TREES
             | PROGRAMS
             | COMMON_FOLDERS
+            | SIGNED_ADDRESSES
             | GRAPH_FINGERPRINTS;
 
     private Features() {}

@@ -2,7 +2,7 @@ package dev.hypha.discovery;
 
 import dev.hypha.discovery.DiscoveryProblem.Kind;
 import dev.hypha.security.internal.Exchanges;
-import dev.hypha.security.internal.HttpClients;
+import dev.hypha.spi.internal.HttpClients;
 import dev.hypha.transport.Endpoint;
 import java.net.URI;
 import java.net.URLEncoder;

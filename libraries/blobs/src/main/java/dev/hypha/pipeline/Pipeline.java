@@ -55,7 +55,7 @@ public final class Pipeline implements AutoCloseable {
     /// One for each step that runs within the handler of another. They last, and so do their windows and files.
     private final List<JoinScope<Object>> scopes = new CopyOnWriteArrayList<>();
 
-    private Optional<Path> folder = Optional.empty();
+    private Optional<Consumer<JoinScope<?>>> remembering = Optional.empty();
     private volatile boolean showsProgress = Launcher.current().isPresent();
     private volatile boolean isClosed;
     private long steps;
@@ -100,11 +100,24 @@ public final class Pipeline implements AutoCloseable {
     /// @return this pipeline
     /// @throws IllegalStateException if it has a folder, or has run a step
     public Pipeline remember(Path results) {
-        if (folder.isPresent() || !scopes.isEmpty()) {
+        return remember(results, scope -> scope.remember(results));
+    }
+
+    /// The same for a place that may be in a bucket.
+    ///
+    /// @param location a path, or `s3://bucket/prefix`
+    /// @return this pipeline
+    /// @throws IllegalStateException if it has a folder, or has run a step
+    public Pipeline remember(String location) {
+        return remember(location, scope -> scope.remember(location));
+    }
+
+    private Pipeline remember(Object results, Consumer<JoinScope<?>> inScope) {
+        if (remembering.isPresent() || !scopes.isEmpty()) {
             throw new IllegalStateException(
                     "the folder of a pipeline must be set once, before its first step, was " + results);
         }
-        folder = Optional.of(results);
+        remembering = Optional.of(inScope);
         return this;
     }
 
@@ -220,7 +233,7 @@ public final class Pipeline implements AutoCloseable {
         IntSupplier processors = () ->
                 holders.activeWorkers().stream().mapToInt(Holders::processorsOf).sum();
         Chunks<T> chunks =
-                folder.isPresent() ? Chunks.fixed(inputs) : Chunks.adaptive(inputs, processors, System::nanoTime);
+                remembering.isPresent() ? Chunks.fixed(inputs) : Chunks.adaptive(inputs, processors, System::nanoTime);
         run(chunks, function, Step.OnFailure.CANCEL, (List<T> chunk, List<R> results) -> {
             if (results == null || results.size() != chunk.size()) {
                 throw new PipelineException("HYP-PIPE-005 "
@@ -360,7 +373,8 @@ public final class Pipeline implements AutoCloseable {
             Inputs<T> inputs, Function<? super T, ? extends Call<?>> function, Step.OnFailure onFailure) {
         if (scopes.size() == depth) {
             JoinScope<Object> scope = runtime.scope();
-            scopes.add(folder.map(scope::remember).orElse(scope));
+            remembering.ifPresent(it -> it.accept(scope));
+            scopes.add(scope);
         }
         Step.Context context = new Step.Context(
                 runtime, node, holders, lineage, copies, moves, scopes.get(depth), showsProgress && depth == 0);

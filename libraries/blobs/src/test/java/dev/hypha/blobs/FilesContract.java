@@ -23,6 +23,7 @@ import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -89,6 +90,28 @@ abstract class FilesContract extends FileFixture {
                 assertEquals(read(each.input()).toUpperCase(Locale.ROOT), read(result));
             }
             assertEquals(inputs.size(), scope.counts().succeeded());
+        }
+    }
+
+    @Test
+    void aTextNamesAFolderOrAFile() throws Exception {
+        List<DataFile> files = List.of(text("in/a", "tea"), text("in/b", "rum"));
+        text("in/deeper/c", "gin");
+        assertEquals(files, DataFile.list(folder + "/in/"));
+
+        DataFile saved = runtime()
+                .spawn(StudioCalls.upper(DataFile.at(folder + "/in/a")))
+                .join()
+                .saveAs(folder + "/out//a");
+
+        assertEquals(DataFile.of(folder.resolve("out/a")), saved);
+        assertEquals("TEA", read(saved));
+        assertThrows(NoSuchFileException.class, () -> DataFile.list(folder + "/absent"));
+        for (String each : List.of("gs://films/a", "s3:/films/a")) {
+            assertHas(
+                    assertThrows(IllegalArgumentException.class, () -> saved.saveAs(each))
+                            .getMessage(),
+                    "s3://");
         }
     }
 
@@ -279,11 +302,13 @@ abstract class FilesContract extends FileFixture {
     @Test
     void whatIsNotSavedGoesWithTheScope() throws Exception {
         DataFile unsaved;
+        Path temporary;
         try (JoinScope<DataFile> scope = runtime().scope()) {
             unsaved = scope.spawn(StudioCalls.upper(text("a", "a"))).join();
+            temporary = unsaved.path();
             scope.spawn(StudioCalls.upper(text("b", "b"))).join().saveAs(folder.resolve("kept"));
         }
-        assertFalse(Files.exists(unsaved.path().getParent()));
+        assertFalse(Files.exists(temporary.getParent()));
         assertEquals("B", Files.readString(folder.resolve("kept")));
         assertHas(
                 assertThrows(IOException.class, () -> unsaved.saveAs(folder.resolve("late")))

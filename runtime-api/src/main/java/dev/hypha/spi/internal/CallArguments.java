@@ -35,7 +35,8 @@ public final class CallArguments {
     /// The path of a file as a user would type it, which is relative if it lies in the working folder.
     public static String pathOf(DataFile file) {
         Path here = Path.of("").toAbsolutePath();
-        return DataFiles.contentOf(file) instanceof LocalFile
+        return DataFiles.contentOf(file) instanceof PlacedFile placed
+                        && placed.place() instanceof FilePlace.OnDisk
                         && file.path().startsWith(here)
                         && !file.path().equals(here)
                 ? here.relativize(file.path()).toString()

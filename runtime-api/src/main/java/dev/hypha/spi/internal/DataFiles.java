@@ -71,15 +71,11 @@ public final class DataFiles {
         return (FileContent) CONTENT.get(file);
     }
 
-    /// Returns it as a file of this machine.
+    /// Returns it as a file of this machine or of a bucket.
     ///
     /// @throws IllegalStateException if it is on its way
-    public static LocalFile localOf(DataFile file) {
-        FileContent content = contentOf(file);
-        if (content instanceof FileReference reference) {
-            throw reference.onItsWay();
-        }
-        return (LocalFile) content;
+    public static PlacedFile placedOf(DataFile file) {
+        return PlacedFile.of(contentOf(file));
     }
 
     /// Encodes or decodes with another form than that between nodes.

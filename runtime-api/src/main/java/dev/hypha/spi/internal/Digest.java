@@ -20,7 +20,7 @@ public final class Digest {
     private long bytes;
 
     public Digest() {
-        this(Optional.of(newSha()));
+        this(Optional.of(newDigest("SHA-256")));
     }
 
     private Digest(Optional<MessageDigest> sha) {
@@ -32,11 +32,16 @@ public final class Digest {
         return new Digest(Optional.empty());
     }
 
-    private static MessageDigest newSha() {
+    /// The checksum that all stores of objects know.
+    public static MessageDigest newMd5() {
+        return newDigest("MD5");
+    }
+
+    private static MessageDigest newDigest(String algorithm) {
         try {
-            return MessageDigest.getInstance("SHA-256");
+            return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("every JDK has " + algorithm, e);
         }
     }
 

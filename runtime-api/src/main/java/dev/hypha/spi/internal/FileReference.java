@@ -1,5 +1,7 @@
 package dev.hypha.spi.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hypha.spi.FileContent;
 import dev.hypha.spi.WireException;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 /// @param bytes the room that it takes, as [FileTree#room]
 public record FileReference(String key, long bytes, String name) implements FileContent {
     private static final String VERSION = "1";
+    private static final String OBJECT = "s3-";
     private static final int KEY_CHARS_MAX = 64;
 
     /// No sum of such sizes overflows.
@@ -20,6 +23,17 @@ public record FileReference(String key, long bytes, String name) implements File
         if (key.length() > KEY_CHARS_MAX || bytes < 0 || bytes > BYTES_MAX) {
             throw new WireException("HYP-WIRE-003 a file with a key of " + key.length() + " and a size of " + bytes);
         }
+    }
+
+    /// For one version of an object.
+    public static FileReference of(StoredObject object, String name) {
+        String hash = Digest.of(UTF_8.encode(object.etag() + " " + object.path()));
+        return new FileReference(OBJECT + hash.substring(OBJECT.length()), FileTree.roomOf(object.size()), name);
+    }
+
+    /// Whether its sender can sign an address for it.
+    public boolean isObject() {
+        return key.startsWith(OBJECT);
     }
 
     /// Its form on the wire.

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Puts a file or a folder in the place of its target, whole or not at all. It flushes nothing, which would take
 /// longer than the call of a small file.
-final class FileSaving {
+public final class FileSaving {
     private static final String DRAFTS = ".hypha-draft-";
     private static final int SWEPT_MAX = 10_000;
 
@@ -21,7 +21,7 @@ final class FileSaving {
     /// take quadratic time.
     private static final Set<Path> SWEPT = ConcurrentHashMap.newKeySet();
 
-    enum Way {
+    public enum Way {
         COPY,
         MOVE,
         /// Both have the same bytes on the disk. So that no two files of a program are the same, only one may.

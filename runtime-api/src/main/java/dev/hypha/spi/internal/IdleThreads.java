@@ -14,10 +14,15 @@ public final class IdleThreads {
     /// Runs tasks in their order on one platform thread, which functions that compute cannot keep waiting. It needs no
     /// shutdown, and drops its tasks after one.
     public static ScheduledExecutorService serial(String name) {
+        return pool(name, 1);
+    }
+
+    /// The same for tasks that run side by side.
+    public static ScheduledExecutorService pool(String name, int threads) {
         ErrorGuard guard = new ErrorGuard("the thread " + name);
         ScheduledThreadPoolExecutor executor =
                 new ScheduledThreadPoolExecutor(
-                        1, work -> newThread(name, work), new ThreadPoolExecutor.DiscardPolicy()) {
+                        threads, work -> newThread(name, work), new ThreadPoolExecutor.DiscardPolicy()) {
                     @Override
                     public void execute(Runnable task) {
                         super.execute(() -> {

@@ -35,6 +35,11 @@ public record ObjectPath(String bucket, String key) {
         return key.isEmpty() ? "" : key + "/";
     }
 
+    /// What follows the last slash of its key.
+    public String name() {
+        return key.substring(key.lastIndexOf('/') + 1);
+    }
+
     /// A path below this one.
     public ObjectPath resolve(String below) {
         return new ObjectPath(bucket, prefix() + below);

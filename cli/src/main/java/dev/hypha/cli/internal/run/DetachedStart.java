@@ -53,7 +53,7 @@ record DetachedStart(RunPlace place, DetachOptions options, RunCache cache, Mess
                 all,
                 options.folder().orElse(isHere ? Path.of("").toAbsolutePath().toString() : "~"),
                 new Launch.Code(
-                        isHere ? hyphaHere() : hyphaForHost(program),
+                        isHere ? hyphaHere() : hyphaForHost(program, words),
                         jarsOf(program),
                         program.mainClass(),
                         program.seesDurable()),
@@ -70,8 +70,9 @@ record DetachedStart(RunPlace place, DetachOptions options, RunCache cache, Mess
                 .toList();
     }
 
-    private List<Launch.Jar> hyphaForHost(Program program) throws IOException {
-        return CommandJars.with(program, cache).entrySet().stream()
+    private List<Launch.Jar> hyphaForHost(Program program, List<String> words) throws IOException {
+        boolean usesBuckets = words.stream().anyMatch(word -> word.matches("(?is).*(s3://|HYPHA_S3_).*"));
+        return CommandJars.with(program, usesBuckets, cache).entrySet().stream()
                 .map(each -> new Launch.Jar(each.getKey().toString(), Optional.of(each.getValue())))
                 .toList();
     }

@@ -5,6 +5,7 @@ import dev.hypha.cli.internal.run.hosts.HostSetup;
 import dev.hypha.cli.internal.run.hosts.Shipment;
 import dev.hypha.cli.internal.run.program.RunCache;
 import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.worker.CommonOptions;
 import dev.hypha.cli.internal.run.workers.DryWorkers;
 import dev.hypha.cli.internal.run.workers.Host;
 import dev.hypha.cli.internal.run.workers.HostGroup;
@@ -16,8 +17,6 @@ import dev.hypha.cli.internal.run.workers.WorkerTraits;
 import dev.hypha.cli.internal.run.workers.Workers;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.Durations;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,9 +96,9 @@ final class WorkerOptions {
 
     @Option(
             names = "--common",
-            paramLabel = "DIR",
-            description = "A folder that the hosts have too, whose files then do not travel; repeat for more.")
-    private List<Path> commonFolders = List.of();
+            paramLabel = "PLACE",
+            description = "A folder or an s3:// prefix that the hosts reach too, so files do not travel; repeatable.")
+    private List<String> commonPlaces = List.of();
 
     @Option(names = "--host-defaults", description = "Let hosts keep their own time zone and locale.")
     private boolean hostDefaults;
@@ -163,15 +162,8 @@ final class WorkerOptions {
                 WorkerTraits.of(labels, resources, names),
                 grace,
                 Optional.ofNullable(idleTimeout).map(WorkerOptions::idleTimeout),
-                commonFolders.stream().map(WorkerOptions::commonFolder).toList());
+                CommonOptions.of(commonPlaces));
         return isDryRun ? new DryWorkers(plan, messages) : new StartedWorkers(plan, messages);
-    }
-
-    private static Path commonFolder(Path given) {
-        Path folder = given.toAbsolutePath().normalize();
-        require(Files.isDirectory(folder), "--common needs a folder that this machine has too, was " + given);
-        require(!folder.toString().contains(","), "--common needs a path without a comma, was " + folder);
-        return folder;
     }
 
     private static Duration idleTimeout(String text) {

@@ -1,9 +1,9 @@
 package dev.hypha.coordination.spi;
 
-import dev.hypha.security.internal.HttpClients;
 import dev.hypha.security.pem.Passphrase;
 import dev.hypha.security.pem.Pem;
 import dev.hypha.security.pem.PemKeys;
+import dev.hypha.spi.internal.HttpClients;
 import dev.hypha.spi.internal.Loopback;
 import dev.hypha.spi.internal.SecretFiles;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hypha.coordination.spi.StoreAccess;
-import dev.hypha.security.internal.HttpClients;
+import dev.hypha.spi.internal.HttpClients;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.hypha.security.internal.HttpClients;
+import dev.hypha.spi.internal.HttpClients;
 import dev.hypha.spi.internal.Loopback;
 import dev.hypha.text.RowFields;
 import java.io.IOException;

@@ -1,15 +1,19 @@
 package dev.hypha.blobs.internal;
 
+import dev.hypha.blobs.internal.files.CommonPlaces;
+import dev.hypha.blobs.internal.files.StoreServers;
 import dev.hypha.spi.internal.DeclaredFunction;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
 import dev.hypha.spi.internal.DeclaredMetric;
 import dev.hypha.spi.internal.Library;
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.spi.internal.Section;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The section `blobs` of the configuration, its metrics and its functions.
@@ -36,6 +40,16 @@ public final class BlobsLibrary implements Library {
             Kind.LIST,
             "",
             "Folders that other nodes have too, at the same paths; the files of calls in them do not travel.");
+    private static final DeclaredKey COMMON_BUCKET = new DeclaredKey(
+            "blobs.common-bucket",
+            Kind.TEXT,
+            "",
+            "A prefix such as s3://films/tmp, below which workers write the files in the results of this node's calls.");
+    private static final DeclaredKey STORE_SERVERS = new DeclaredKey(
+            "blobs.store-servers",
+            Kind.LIST,
+            "",
+            "Servers such as https://s3.example.org, at which this worker reads and writes the files of calls by itself.");
     static final DeclaredKey PIPELINE_HEAP_BYTES = new DeclaredKey(
             "blobs.pipeline-heap-bytes",
             Kind.SIZE,
@@ -87,6 +101,8 @@ public final class BlobsLibrary implements Library {
                 CLIENT_BYTES,
                 FILE_BYTES,
                 COMMON_FOLDERS,
+                COMMON_BUCKET,
+                STORE_SERVERS,
                 PIPELINE_HEAP_BYTES,
                 PIPELINE_DISK_BYTES,
                 GRACE);
@@ -102,17 +118,35 @@ public final class BlobsLibrary implements Library {
         if (grace.compareTo(Duration.ofSeconds(1)) < 0 || grace.compareTo(Duration.ofDays(1)) > 0) {
             section.refuseValue(GRACE, "from 1s to 1d");
         }
-        if (!commonFoldersIn(values).stream().allMatch(Path::isAbsolute)) {
+        if (!listIn(values, COMMON_FOLDERS).map(Path::of).allMatch(Path::isAbsolute)) {
             section.refuseValue(COMMON_FOLDERS, "absolute paths");
+        }
+        if (!listIn(values, STORE_SERVERS).allMatch(StoreServers::isServer)) {
+            section.refuse(STORE_SERVERS, "must have addresses such as https://s3.example.org:9000 without keys, or *");
+        }
+        try {
+            var _ = bucketIn(values);
+        } catch (IllegalArgumentException e) {
+            section.refuse(COMMON_BUCKET, String.valueOf(e.getMessage()));
         }
         return values;
     }
 
-    static List<Path> commonFoldersIn(Map<String, String> values) {
-        return Stream.of(values.getOrDefault(COMMON_FOLDERS.text(), "").split(",", -1))
-                .filter(each -> !each.isEmpty())
-                .map(Path::of)
-                .toList();
+    static CommonPlaces commonPlacesIn(Map<String, String> values) {
+        return new CommonPlaces(
+                listIn(values, COMMON_FOLDERS).map(Path::of).toList(),
+                bucketIn(values),
+                new StoreServers(listIn(values, STORE_SERVERS).toList()));
+    }
+
+    private static Optional<ObjectPath> bucketIn(Map<String, String> values) {
+        return Optional.ofNullable(values.get(COMMON_BUCKET.text()))
+                .filter(text -> !text.isEmpty())
+                .map(ObjectPath::parse);
+    }
+
+    private static Stream<String> listIn(Map<String, String> values, DeclaredKey key) {
+        return Stream.of(values.getOrDefault(key.text(), "").split(",", -1)).filter(each -> !each.isEmpty());
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class FileServiceProvider implements NodeService.Provider {
                 Optional.ofNullable(node.settings().get(BlobsLibrary.FILE_BYTES.text()))
                         .map(Long::parseLong)
                         .orElse(Long.MAX_VALUE),
-                BlobsLibrary.commonFoldersIn(node.settings()));
+                BlobsLibrary.commonPlacesIn(node.settings()));
         node.metrics().provide(BlobsLibrary.FILES_RECEIVED.name(), service::received);
         return service;
     }

@@ -1,6 +1,6 @@
 package dev.hypha.rollout.internal;
 
-import dev.hypha.security.internal.HttpClients;
+import dev.hypha.spi.internal.HttpClients;
 import dev.hypha.spi.internal.SecretFiles;
 import java.io.IOException;
 import java.net.ConnectException;

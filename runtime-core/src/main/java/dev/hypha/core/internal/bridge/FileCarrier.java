@@ -4,8 +4,11 @@ import dev.hypha.DataFile;
 import dev.hypha.NodeId;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import dev.hypha.spi.internal.FilePlace;
 import dev.hypha.spi.internal.FileReference;
 import dev.hypha.spi.internal.FileSnapshot;
+import dev.hypha.spi.internal.StoredObject;
+import dev.hypha.spi.internal.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -40,6 +43,9 @@ public interface FileCarrier {
         /// Whether the other end can read the messages about common folders.
         boolean peerKnowsCommonFolders();
 
+        /// The same for those about signed addresses.
+        boolean peerKnowsAddresses();
+
         /// Sends a message of at most 1 KB, which may overtake the others.
         void signal(Consumer<WireWriter> message);
 
@@ -62,15 +68,27 @@ public interface FileCarrier {
         /// A file of its arguments, as it was at `spawn`.
         Optional<FileSnapshot> argument(String key);
 
+        /// An object of its arguments.
+        Optional<StoredObject> object(String key);
+
         /// Records that a file of its arguments begins to travel.
         ///
         /// @return records the end of that
         Runnable travels();
 
         /// Takes over a file of its result.
-        ///
-        /// @param folder contains only that file
-        void received(FileReference file, Path folder);
+        void received(FileReference file, Received result);
+    }
+
+    /// A file of a result in its temporary place.
+    ///
+    /// @param deleting frees that place; it may block
+    record Received(FilePlace place, Runnable deleting) {
+        /// For a folder that contains only that file.
+        public static Received in(Path folder, FileReference file) {
+            return new Received(
+                    new FilePlace.OnDisk(folder.resolve(file.name())), () -> TemporaryFolder.delete(folder));
+        }
     }
 
     /// The end of a connection at which its calls run.

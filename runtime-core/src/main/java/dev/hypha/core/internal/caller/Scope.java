@@ -12,6 +12,7 @@ import dev.hypha.Outcome;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Progress;
 import dev.hypha.core.internal.remember.RememberedResults;
+import dev.hypha.core.internal.remember.ResultHome;
 import dev.hypha.core.internal.support.TimeLimit;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,12 +40,12 @@ public final class Scope<R> implements JoinScope<R> {
     private final DistributedRuntime node;
     private final Runnable awaitPeers;
     private final Supplier<Spawner<R>> speculation;
-    private final Function<Path, RememberedResults> remembering;
+    private final Function<ResultHome, RememberedResults> remembering;
     private final ScopeCalls<R> calls;
     private final ScopeInputs waitingInputs;
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
-    private final ResultFolders files = new ResultFolders();
+    private final UnsavedResults files = new UnsavedResults();
     private Spawner<R> spawning;
     private TimeLimit limit = TimeLimit.NONE;
     private boolean awaitsFunctions = true;
@@ -61,7 +62,7 @@ public final class Scope<R> implements JoinScope<R> {
             Runnable awaitPeers,
             Spawner<R> spawning,
             Supplier<Spawner<R>> speculation,
-            Function<Path, RememberedResults> remembering,
+            Function<ResultHome, RememberedResults> remembering,
             ScopeWindow window,
             Duration cancelGrace,
             ScopeInputs waitingInputs) {
@@ -119,7 +120,7 @@ public final class Scope<R> implements JoinScope<R> {
 
     private Handle<R> start(Call<R> call) {
         return call.function().declaredOptions().hasFileResult()
-                ? ScopedValue.where(ResultFolders.OF_SCOPE, files).call(() -> spawning.spawn(call, limit, rate))
+                ? ScopedValue.where(UnsavedResults.OF_SCOPE, files).call(() -> spawning.spawn(call, limit, rate))
                 : spawning.spawn(call, limit, rate);
     }
 
@@ -323,6 +324,15 @@ public final class Scope<R> implements JoinScope<R> {
 
     @Override
     public JoinScope<R> remember(Path folder) {
+        return remember(ResultHome.of(folder));
+    }
+
+    @Override
+    public JoinScope<R> remember(String location) {
+        return remember(ResultHome.of(location));
+    }
+
+    private JoinScope<R> remember(ResultHome folder) {
         if (results != null || calls.counts().spawned() > 0) {
             throw new IllegalStateException(
                     "the folder of a scope must be set once, before its first call, was " + folder);

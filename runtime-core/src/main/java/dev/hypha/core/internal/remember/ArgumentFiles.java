@@ -3,6 +3,7 @@ package dev.hypha.core.internal.remember;
 import dev.hypha.DataFile;
 import dev.hypha.spi.internal.DataFiles;
 import dev.hypha.spi.internal.FileSnapshot;
+import dev.hypha.spi.internal.ObjectFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ final class ArgumentFiles implements DataFiles.Form {
     @Override
     public String write(DataFile file) {
         try {
+            if (DataFiles.placedOf(file).place() instanceof ObjectFile object) {
+                return FileDigests.of(object.version()) + " " + file.name();
+            }
             FileSnapshot snapshot = FileSnapshot.of(file.path());
             hashed.add(snapshot);
             return digests.of(snapshot) + " " + file.name();

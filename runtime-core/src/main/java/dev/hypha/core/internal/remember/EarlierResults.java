@@ -2,10 +2,9 @@ package dev.hypha.core.internal.remember;
 
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointKey;
-import dev.hypha.checkpoint.FileCheckpointStore;
+import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.spi.internal.NodeLog;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.Gatherers;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,8 +27,8 @@ final class EarlierResults {
     /// Up to this size, opening a file takes longer than reading the result. So these stay in memory while they fit.
     private static final int MEDIUM_BYTES = 64 << 10;
 
-    private final FileCheckpointStore store;
-    private final Path folder;
+    private final ResultHome.Pieces home;
+    private final CheckpointStore store;
     private final StoredFingerprints fingerprints;
     private final Map<CallKey, Stored> newest = new HashMap<>();
     private final Set<CheckpointKey> pieces = new HashSet<>();
@@ -56,10 +55,9 @@ final class EarlierResults {
     /// @param checksum of the bytes when the store checked their piece
     private record InPiece(CheckpointKey piece, int position, int length, int checksum) implements Content {}
 
-    /// Creates the folder, or reads it. Its store keeps no file open, and so needs no closing.
-    EarlierResults(Path folder) {
-        this.folder = folder;
-        store = FileCheckpointStore.open(folder);
+    EarlierResults(ResultHome.Pieces home) {
+        this.home = home;
+        store = home.store();
         fingerprints = new StoredFingerprints(store);
         var _ = update();
     }
@@ -73,8 +71,8 @@ final class EarlierResults {
     /// @return false if somebody has deleted pieces, so that this object is out of date
     synchronized boolean update() {
         synchronized (saving) {
-            List<Long> now = changeTimesNow();
-            if (!now.equals(changeTimes)) {
+            List<Long> now = home.changeTimes();
+            if (now.isEmpty() || !now.equals(changeTimes)) {
                 Set<CheckpointKey> listed = new HashSet<>(store.list(ResultPiece.FIRST_SCOPE));
                 listed.addAll(store.list(ResultPiece.SCOPE));
                 if (!listed.containsAll(pieces) || !listed.containsAll(unread)) {
@@ -83,20 +81,33 @@ final class EarlierResults {
                 unread.addAll(listed);
                 changeTimes = now;
             }
-            unread.stream().filter(piece -> !pieces.contains(piece)).forEach(this::index);
+            unread.stream()
+                    .filter(piece -> !pieces.contains(piece))
+                    .gather(Gatherers.windowFixed(home.batchSize()))
+                    .forEach(this::index);
             unread.clear();
             return true;
         }
     }
 
-    private List<Long> changeTimesNow() {
-        return Stream.of(ResultPiece.FIRST_SCOPE, ResultPiece.SCOPE)
-                .map(scope -> folder.resolve(scope).toFile().lastModified())
-                .toList();
+    private void index(List<CheckpointKey> batch) {
+        Map<CheckpointKey, ByteBuffer> loaded = batch.size() > 1 ? loadIfWhole(batch) : Map.of();
+        for (CheckpointKey piece : batch) {
+            @Nullable ByteBuffer bytes = loaded.get(piece);
+            index(piece, bytes == null ? read(piece) : ResultPiece.read(piece.scope(), bytes));
+        }
     }
 
-    private void index(CheckpointKey piece) {
-        for (ResultPiece.Entry each : read(piece)) {
+    private Map<CheckpointKey, ByteBuffer> loadIfWhole(List<CheckpointKey> batch) {
+        try {
+            return store.loadAll(batch);
+        } catch (CheckpointException e) {
+            return Map.of(); // reading them one by one shows which is damaged
+        }
+    }
+
+    private void index(CheckpointKey piece, List<ResultPiece.Entry> results) {
+        for (ResultPiece.Entry each : results) {
             Content content = contentOf(each, piece);
             newest.compute(each.key().call(), (_, older) -> new Stored(each.key(), content, older));
         }
@@ -126,10 +137,10 @@ final class EarlierResults {
     /// Stores a piece, which the next scope will read.
     void save(CheckpointKey piece, ByteBuffer content) {
         synchronized (saving) {
-            boolean wasCurrent = changeTimesNow().equals(changeTimes);
-            store.save(piece, content);
+            boolean wasCurrent = home.changeTimes().equals(changeTimes);
+            home.save(piece, content);
             unread.add(piece);
-            changeTimes = wasCurrent ? changeTimesNow() : List.of();
+            changeTimes = wasCurrent ? home.changeTimes() : List.of();
         }
     }
 
@@ -151,8 +162,8 @@ final class EarlierResults {
         return switch (result.content) {
             case InMemory(var bytes) -> Optional.of(bytes);
             case InPiece(var piece, var position, var length, var checksum) -> {
-                Optional<byte[]> bytes = store.loadUnchecked(piece, position, length)
-                        .filter(it -> checksumOf(ByteBuffer.wrap(it)) == checksum);
+                Optional<byte[]> bytes =
+                        home.load(piece, position, length).filter(it -> checksumOf(ByteBuffer.wrap(it)) == checksum);
                 if (bytes.isEmpty()) {
                     var _ = read(piece); // reports a damaged piece, and deletes it
                 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.spi.internal.Digest;
 import dev.hypha.spi.internal.FileSnapshot;
 import dev.hypha.spi.internal.FileTree;
+import dev.hypha.spi.internal.StoredObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -74,7 +75,12 @@ final class FileDigests {
         return all.text();
     }
 
-    /// The same without reading the files. Stored results depend on this form too.
+    /// Stored results depend on this form too.
+    static String of(StoredObject object) {
+        return "object " + object.size() + " " + object.etag() + (object.hasContentHash() ? "" : " " + object.path());
+    }
+
+    /// The hash of a tree without reading its files. Stored results depend on this form too.
     static String ofTimes(FileTree tree) {
         Digest all = new Digest();
         for (FileTree.Entry each : tree.entries()) {

@@ -1,7 +1,6 @@
 package dev.hypha.core.internal.remember;
 
 import java.lang.ref.SoftReference;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What a node has done with one folder, in all its scopes. Thread safe.
 final class FolderUse {
-    private final Path path;
+    private final ResultHome home;
     private final Map<CallKey, Integer> occurrences = new ConcurrentHashMap<>();
     private final RetryRounds retryRounds = new RetryRounds();
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
@@ -17,15 +16,15 @@ final class FolderUse {
     /// Soft, because the program may need the memory after its last scope.
     private SoftReference<@Nullable EarlierResults> read = new SoftReference<>(null);
 
-    FolderUse(Path path) {
-        this.path = path;
+    FolderUse(ResultHome home) {
+        this.home = home;
     }
 
     /// The results that the folder has now.
     synchronized EarlierResults results() {
         @Nullable EarlierResults results = read.get();
         if (results == null || !results.update()) {
-            results = new EarlierResults(path);
+            results = new EarlierResults(home.pieces());
             read = new SoftReference<>(results);
         }
         return results;

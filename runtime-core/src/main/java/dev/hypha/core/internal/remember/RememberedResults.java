@@ -14,7 +14,6 @@ import dev.hypha.spi.internal.NodeLog;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +27,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// The results of one scope's calls in a folder. A result that cannot be stored or read only costs its call again, so
-/// that is a warning. Thread safe.
+/// The results of one scope's calls in a folder or a bucket. A result that cannot be stored or read only costs its call
+/// again, so that is a warning. Thread safe.
 public final class RememberedResults {
     private static final Logger LOG = NodeLog.of(RememberedResults.class);
     private static final int FIRST_BYTES = 128;
 
-    private final Path folder;
+    private final ResultHome folder;
     private final Function<Call<?>, ValueCodec> codecs;
     private final FolderUse use;
     private final Function<FunctionDescriptor<?, ?>, FunctionWatch> watching;
@@ -46,6 +45,7 @@ public final class RememberedResults {
     private final Map<CallKey, Integer> occurrencesInFirstFormat = new ConcurrentHashMap<>();
     private final Map<WithTools, Long> hashesWithTools = new ConcurrentHashMap<>();
     private final FileDigests digests;
+    private final ResultHome.KeptFiles keptFiles;
     private final LongAdder found = new LongAdder();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -91,7 +91,7 @@ public final class RememberedResults {
     }
 
     RememberedResults(
-            Path folder,
+            ResultHome folder,
             FolderUse use,
             RememberOptions options,
             FileDigests digests,
@@ -102,6 +102,7 @@ public final class RememberedResults {
         this.digests = digests;
         this.codecs = codecs;
         this.watching = watching;
+        keptFiles = folder.files(digests);
         earlier = use.results();
         round = new ScopeRound(use, options.rounds());
         choice = new ResultChoice(folder, use, earlier.fingerprints(), options);
@@ -207,7 +208,7 @@ public final class RememberedResults {
 
     /// The result of an earlier run.
     public <R> Optional<Outcome.Success<@Nullable R>> find(Key key, Call<R> call) {
-        ResultFiles files = new ResultFiles(folder, key.ofResult(), digests);
+        ResultFiles files = new ResultFiles(keptFiles, key.ofResult());
         try {
             return choose(key, call.function()).flatMap(earlier::bytesOf).map(bytes -> {
                 Map<Class<?>, Set<String>> storedFields = new HashMap<>();
@@ -273,7 +274,7 @@ public final class RememberedResults {
             WireWriter out =
                     new WireWriter(codecs.apply(call).forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
             ScopedValue.where(SharedValues.STORING, true).run(() -> {
-                var _ = withFiles(call, new ResultFiles(folder, stored, digests), () -> {
+                var _ = withFiles(call, new ResultFiles(keptFiles, stored), () -> {
                     call.function().writeResult(result, out);
                     return out;
                 });

@@ -5,7 +5,6 @@ import dev.hypha.core.internal.reach.Reach;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.internal.NodeLog;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -29,7 +28,7 @@ public final class Remembering {
     private final Function<Call<?>, ValueCodec> codecs;
     private final Function<Path, Optional<Path>> commonNames;
     private final Function<FunctionDescriptor<?, ?>, Surroundings> surroundings;
-    private final Map<Path, FolderUse> folders = new ConcurrentHashMap<>();
+    private final Map<ResultHome, FolderUse> folders = new ConcurrentHashMap<>();
 
     /// Weak, so that a unit can be unloaded.
     private final Map<FunctionDescriptor<?, ?>, Map<Set<String>, Reach>> reaches =
@@ -49,11 +48,10 @@ public final class Remembering {
     }
 
     /// Creates a folder for a scope, or reads what is new in it.
-    public RememberedResults open(Path folder) {
+    public RememberedResults open(ResultHome folder) {
         RememberOptions options = RememberOptions.ofSystem();
         FolderUse use = folders.compute(
-                folder.toAbsolutePath().normalize(),
-                (path, known) -> known != null && Files.exists(path) ? known : new FolderUse(path));
+                folder.normalized(), (home, known) -> known != null && !home.isGone() ? known : new FolderUse(home));
         synchronized (recent) {
             recent.addLast(use);
             if (recent.size() > FOLDERS_IN_MEMORY) {

@@ -4,7 +4,6 @@ import dev.hypha.core.internal.remember.EarlierResults.Stored;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.Launcher;
 import dev.hypha.spi.internal.NodeLog;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import org.slf4j.Logger;
 final class ResultChoice {
     private static final Logger LOG = NodeLog.of(ResultChoice.class);
 
-    private final Path folder;
+    private final ResultHome folder;
     private final FolderUse use;
     private final StoredFingerprints fingerprints;
     private final RememberOptions options;
@@ -37,7 +36,7 @@ final class ResultChoice {
     /// @param stored the fingerprint in the key of a result
     private record Comparison(long function, long stored, long current) {}
 
-    ResultChoice(Path folder, FolderUse use, StoredFingerprints fingerprints, RememberOptions options) {
+    ResultChoice(ResultHome folder, FolderUse use, StoredFingerprints fingerprints, RememberOptions options) {
         this.folder = folder;
         this.use = use;
         this.fingerprints = fingerprints;

@@ -16,6 +16,10 @@ import java.util.stream.Stream;
 
 /// Chooses those of Hypha's jars with which `hypha run` works on another machine.
 public final class CommandJars {
+    /// The SDK loads the second by its name, for the role of a pod.
+    private static final List<String> BUCKET_CLASSES =
+            List.of("dev/hypha/storage/s3/S3Storage.class", "software/amazon/awssdk/services/sts/StsClient.class");
+
     private CommandJars() {}
 
     /// Those of the small archive, which `command-jars.txt` lists.
@@ -26,8 +30,8 @@ public final class CommandJars {
     }
 
     /// The same, with those that a program names.
-    public static Map<Path, String> with(Program program, RunCache cache) throws IOException {
-        return choose(WorkerJars.entriesOf(program, cache), cache);
+    public static Map<Path, String> with(Program program, boolean usesBuckets, RunCache cache) throws IOException {
+        return choose(WorkerJars.entriesOf(program, usesBuckets ? BUCKET_CLASSES : List.of(), cache), cache);
     }
 
     private static Map<Path, String> choose(List<Path> more, RunCache cache) throws IOException {

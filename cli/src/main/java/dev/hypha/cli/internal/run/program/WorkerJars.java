@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Chooses those of Hypha's jars that a program's workers need. The others are more than nine tenths of the bytes.
 public final class WorkerJars {
@@ -38,12 +39,19 @@ public final class WorkerJars {
 
     /// The core, the jars whose classes the program names, directly or through others of them, and their plug-ins.
     public static List<Path> of(Program program, RunCache cache) throws IOException {
-        return asJars(entriesOf(program, cache), cache);
+        return asJars(entriesOf(program, List.of(), cache), cache);
     }
 
     /// The same as entries of this JVM's class path, which may be folders.
-    static List<Path> entriesOf(Program program, RunCache cache) throws IOException {
-        return choose(program.jars(), _ -> true, program, cache);
+    ///
+    /// @param classFiles of classes that are needed although nothing names them
+    static List<Path> entriesOf(Program program, List<String> classFiles, RunCache cache) throws IOException {
+        List<Path> more = classFiles.stream()
+                .flatMap(each -> entryWith(each, program).stream())
+                .toList();
+        List<Path> named =
+                choose(Stream.concat(program.jars().stream(), more.stream()).toList(), _ -> true, program, cache);
+        return Stream.concat(named.stream(), more.stream()).distinct().toList();
     }
 
     /// The libraries of others that the program's own code takes from Hypha. A unit does not see those of its node.

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +26,6 @@ import java.util.stream.Stream;
 /// @param credentials also give the names of the worker and of its cluster
 /// @param address the one at which others reach its host
 /// @param grace how long it waits for a connection that has broken
-/// @param commonFolders those of `--common`
 /// @param traits for placement
 /// @param settings for the program's setups
 /// @param properties system properties that its command line lacks
@@ -34,7 +34,7 @@ public record Assignment(
         Endpoint listen,
         String address,
         Duration grace,
-        List<Path> commonFolders,
+        CommonOptions common,
         Traits traits,
         Map<String, String> settings,
         Map<String, String> properties) {
@@ -52,8 +52,9 @@ public record Assignment(
                 listen.toString(),
                 address,
                 grace.toString(),
-                Integer.toString(commonFolders.size())));
-        commonFolders.forEach(each -> fields.add(each.toString()));
+                common.bucket().orElse(""),
+                Integer.toString(common.folders().size())));
+        common.folders().forEach(each -> fields.add(each.toString()));
         for (Map<String, ?> each : List.of(traits.labels(), traits.resources(), settings, properties)) {
             fields.add(Integer.toString(each.size()));
             each.forEach((name, value) -> fields.addAll(List.of(name, value.toString())));
@@ -74,6 +75,7 @@ public record Assignment(
         Endpoint listen = Endpoint.parse(fields.next());
         String address = fields.next();
         Duration grace = Duration.parse(fields.next());
+        Optional<String> bucket = Optional.of(fields.next()).filter(text -> !text.isEmpty());
         List<Path> commonFolders = new ArrayList<>();
         for (int left = Integer.parseInt(fields.next()); left > 0; left--) {
             commonFolders.add(Path.of(fields.next()));
@@ -86,7 +88,7 @@ public record Assignment(
                 listen,
                 address,
                 grace,
-                commonFolders,
+                new CommonOptions(commonFolders, bucket),
                 new Traits(labels, resources),
                 mapOf(fields),
                 mapOf(fields));

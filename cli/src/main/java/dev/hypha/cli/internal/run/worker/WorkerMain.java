@@ -211,12 +211,12 @@ public final class WorkerMain {
         ClusterRuntimeBuilder builder = workers.newMember(
                         given.credentials(), Boolean.getBoolean(ON_HOST), WorkerList.OUTAGE_MAX)
                 .reconnectGrace(grace)
-                .commonFolders(given.commonFolders())
                 .listen(given.listen())
                 .advertise(new Endpoint.Tcp(given.address(), 0).toString())
                 .policy(RunPolicy.get())
                 .slowStart(!"false".equals(System.getProperty(SLOW_START)))
                 .setupsOnClassPath();
+        given.common().applyToWorker(builder);
         given.settings().forEach(builder::setting);
         given.traits().labels().forEach(builder::label);
         ChildBudget.ofThisWorker().ifPresent(bytes -> builder.resource(NeedResources.PROCESS_MEMORY, bytes));

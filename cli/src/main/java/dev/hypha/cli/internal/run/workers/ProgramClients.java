@@ -51,8 +51,8 @@ final class ProgramClients {
                         plan.group().kind().isScheduled() ? QUEUE_MAX : WorkerList.OUTAGE_MAX)
                 .replica()
                 .reconnectGrace(plan.grace())
-                .commonFolders(plan.commonFolders())
                 .connectInBackground();
+        plan.common().applyToClient(builder);
         listeners.forEach(builder::listener);
         ClusterRuntime client = builder.start();
         open.add(client);

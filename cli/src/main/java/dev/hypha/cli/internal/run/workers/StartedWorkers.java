@@ -245,7 +245,7 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
                 addresses.listen(),
                 addresses.outer(),
                 grace(),
-                plan.commonFolders(),
+                plan.common(),
                 traits.of(host.name()),
                 run.workers().settings(),
                 run.privateProperties());

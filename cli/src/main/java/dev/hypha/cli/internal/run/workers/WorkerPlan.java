@@ -1,21 +1,19 @@
 package dev.hypha.cli.internal.run.workers;
 
-import java.nio.file.Path;
+import dev.hypha.cli.internal.run.worker.CommonOptions;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /// The workers that the user has asked for.
 ///
 /// @param chosenGrace empty if the user has set none
 /// @param idleTimeout that of `--idle-timeout`
-/// @param commonFolders those of `--common`, as absolute paths
 public record WorkerPlan(
         HostGroup group,
         WorkerTraits traits,
         Optional<Duration> chosenGrace,
         Optional<Duration> idleTimeout,
-        List<Path> commonFolders) {
+        CommonOptions common) {
     Duration grace() {
         return chosenGrace.orElse(Workers.DEFAULT_GRACE);
     }

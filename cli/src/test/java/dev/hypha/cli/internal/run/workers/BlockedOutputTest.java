@@ -10,6 +10,7 @@ import dev.hypha.cli.internal.run.keeper.Note;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.WorkerOutput;
 import dev.hypha.cli.internal.run.worker.Assignment;
+import dev.hypha.cli.internal.run.worker.CommonOptions;
 import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.transport.Endpoint;
@@ -67,7 +68,7 @@ class BlockedOutputTest {
                     listen,
                     "127.0.0.1",
                     Duration.ofSeconds(1),
-                    List.of(),
+                    CommonOptions.of(List.of()),
                     new Assignment.Traits(Map.of(), Map.of()),
                     Map.of(),
                     Map.of()));

@@ -1,6 +1,6 @@
 package dev.hypha.storage.s3.internal;
 
-import dev.hypha.security.internal.HttpClients;
+import dev.hypha.spi.internal.HttpClients;
 import dev.hypha.spi.internal.Loopback;
 import dev.hypha.spi.internal.TextFiles;
 import java.io.ByteArrayInputStream;
@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.Base64;
 import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -49,10 +51,7 @@ final class Clients {
                 .defaultsMode(DefaultsMode.STANDARD)
                 .region(Region.of(settings.text(S3Library.REGION)))
                 .credentialsProvider(keys)
-                .forcePathStyle(
-                        settings.text(S3Library.PATH_STYLE).isEmpty()
-                                ? settings.endpoint().isPresent()
-                                : settings.flag(S3Library.PATH_STYLE))
+                .forcePathStyle(settings.hasPathStyle())
                 // Other stores than Amazon's refuse the default checksums, and bodies in signed chunks.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -87,10 +86,25 @@ final class Clients {
         return http;
     }
 
+    /// Leaves out all else, as the text goes to workers, and the file may also have a private key.
+    static String certificatesIn(Path file) throws IOException {
+        try {
+            StringBuilder pem = new StringBuilder();
+            var in = new ByteArrayInputStream(TextFiles.utf8(Files.readAllBytes(file)));
+            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                pem.append("-----BEGIN CERTIFICATE-----\n")
+                        .append(Base64.getMimeEncoder().encodeToString(each.getEncoded()))
+                        .append("\n-----END CERTIFICATE-----\n");
+            }
+            return pem.toString();
+        } catch (CertificateException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
     private static TrustManager[] trust(Path file) {
         try {
-            var roots = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(TextFiles.utf8(Files.readAllBytes(file))));
+            var roots = HttpClients.certificatesIn(certificatesIn(file));
             if (roots.isEmpty()) {
                 throw new CertificateException("it is empty");
             }

@@ -149,6 +149,10 @@ public record S3Settings(Map<String, String> values) {
                 .map(URI::create);
     }
 
+    boolean hasPathStyle() {
+        return text(S3Library.PATH_STYLE).isEmpty() ? endpoint().isPresent() : flag(S3Library.PATH_STYLE);
+    }
+
     Duration timeout() {
         return Durations.parse(text(S3Library.TIMEOUT));
     }

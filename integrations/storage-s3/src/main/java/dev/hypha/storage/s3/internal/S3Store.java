@@ -8,7 +8,9 @@ import dev.hypha.spi.internal.ObjectStoreException.Kind;
 import dev.hypha.spi.internal.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -35,20 +38,22 @@ public final class S3Store implements ObjectStore {
     final Failures failures;
     final S3Client client;
     private final S3Settings settings;
+    private final AwsCredentialsProvider keys;
     private final ObjectCache cache;
     private final Set<ObjectPath> writable = ConcurrentHashMap.newKeySet();
+    private @Nullable Signer signer;
 
     /// Connects to nothing yet.
     public S3Store(S3Settings settings) {
         this.settings = settings;
-        AwsCredentialsProvider keys = Clients.keys(settings);
+        this.keys = Clients.keys(settings);
         this.failures = new Failures(settings, keys);
         this.client = Clients.of(settings, keys);
         this.cache = new ObjectCache(settings);
     }
 
     /// Sends a request, and returns empty if the answer has one of some statuses.
-    private <T> Optional<T> send(String action, ObjectPath path, Supplier<T> request, int... expected)
+    <T> Optional<T> send(String action, ObjectPath path, Supplier<T> request, int... expected)
             throws ObjectStoreException {
         try {
             return Optional.of(request.get());
@@ -129,7 +134,7 @@ public final class S3Store implements ObjectStore {
         return etag.replace("\"", "");
     }
 
-    private static String quoted(String etag) {
+    static String quoted(String etag) {
         return '"' + etag + '"';
     }
 
@@ -182,7 +187,7 @@ public final class S3Store implements ObjectStore {
         if (body.filter(it -> bare(it.response().eTag()).equals(object.etag())).isEmpty()) {
             body.ifPresent(ResponseInputStream::abort);
             throw Kind.CHANGED.because(
-                    path + " was replaced or deleted while it was in use; run the query or submit the job again");
+                    path + " was replaced or deleted while it was in use; run the program, the query or the job again");
         }
         if (offset > 0 && body.orElseThrow().response().contentRange() == null) {
             body.orElseThrow().abort();
@@ -238,6 +243,11 @@ public final class S3Store implements ObjectStore {
                         .sourceKey(from.key())
                         .destinationBucket(to.bucket())
                         .destinationKey(to.key())));
+    }
+
+    @Override
+    public void copy(StoredObject from, ObjectPath to) throws IOException {
+        new ObjectCopy(this, from, to).make();
     }
 
     /// Deleting many in one request needs a checksum, on whose kind the stores disagree.
@@ -320,17 +330,56 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public List<Upload> uploads(ObjectPath path) throws IOException {
+        return uploads(path, path.key()).stream()
+                .filter(each -> each.path().equals(path))
+                .toList();
+    }
+
+    @Override
+    public List<Upload> uploadsBelow(ObjectPath prefix) throws IOException {
+        return uploads(prefix, prefix.prefix());
+    }
+
+    private List<Upload> uploads(ObjectPath path, String prefix) throws IOException {
         return send(
                         "ListBucketMultipartUploads",
                         path,
                         () -> client.listMultipartUploads(
-                                it -> it.bucket(path.bucket()).prefix(path.key())))
+                                it -> it.bucket(path.bucket()).prefix(prefix)))
                 .orElseThrow()
                 .uploads()
                 .stream()
-                .filter(each -> each.key().equals(path.key()))
-                .map(each -> new Upload(path, each.uploadId(), List.of()))
+                .map(each -> new Upload(new ObjectPath(path.bucket(), each.key()), each.uploadId(), List.of()))
                 .toList();
+    }
+
+    private synchronized Signer signer() {
+        if (signer == null) {
+            signer = new Signer(settings, keys);
+        }
+        return signer;
+    }
+
+    @Override
+    public URI signGet(ObjectPath path) throws IOException {
+        return send("GetObject", path, () -> signer().get(path)).orElseThrow();
+    }
+
+    @Override
+    public URI signPut(ObjectPath path) throws IOException {
+        return send("PutObject", path, () -> signer().put(path)).orElseThrow();
+    }
+
+    @Override
+    public URI signPut(Upload upload, int part) throws IOException {
+        return send("PutObject", upload.path(), () -> signer().put(upload, part))
+                .orElseThrow();
+    }
+
+    @Override
+    public String trustedRoots() throws IOException {
+        Optional<Path> file = settings.path(S3Library.TRUST_FILE);
+        return file.isPresent() ? Clients.certificatesIn(file.get()) : "";
     }
 
     @Override

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// Keeps the objects below a path as the files of a fixture.
-final class BucketFixtures {
+public final class BucketFixtures {
     private BucketFixtures() {}
 
-    static void download(ObjectPath top, Path folder) throws IOException {
+    public static void download(ObjectPath top, Path folder) throws IOException {
         for (StoredObject each : Server.store().list(top)) {
             Path file = folder.resolve(top.relativize(each.path()));
             Files.createDirectories(file.getParent());
@@ -23,7 +23,7 @@ final class BucketFixtures {
     }
 
     /// Replaces all that is below the path.
-    static void upload(Path folder, ObjectPath top) throws IOException {
+    public static void upload(Path folder, ObjectPath top) throws IOException {
         Server.store()
                 .delete(Server.store().list(top).stream()
                         .map(StoredObject::path)

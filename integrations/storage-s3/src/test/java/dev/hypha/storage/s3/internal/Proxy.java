@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Stands between this process and the [Server], and spoils requests as a test wishes.
-final class Proxy implements Closeable {
-    enum Fault {
+public final class Proxy implements Closeable {
+    public enum Fault {
         NONE,
         UNAVAILABLE,
         CONFLICT,
@@ -26,14 +26,15 @@ final class Proxy implements Closeable {
         ARCHIVED,
         LOST_ANSWER,
         STALLED_BODY,
+        BROKEN_BODY,
         IGNORED_CONDITION
     }
 
     /// The first line of each request, without the version.
-    final Queue<String> requests = new ConcurrentLinkedQueue<>();
+    public final Queue<String> requests = new ConcurrentLinkedQueue<>();
 
     /// Decides about a request before the server has it, and may wait.
-    volatile Function<String, Fault> rule = _ -> Fault.NONE;
+    public volatile Function<String, Fault> rule = _ -> Fault.NONE;
 
     /// Sees a request when the server has answered it, and may wait.
     volatile Consumer<String> answered = _ -> {};
@@ -41,11 +42,11 @@ final class Proxy implements Closeable {
     private final TcpRelay relay =
             new TcpRelay(URI.create(Server.settings().get("endpoint")).getPort(), Connection::new);
 
-    Proxy() throws IOException {
+    public Proxy() throws IOException {
         use();
     }
 
-    String endpoint() {
+    public String endpoint() {
         return "http://127.0.0.1:" + relay.port();
     }
 
@@ -56,7 +57,7 @@ final class Proxy implements Closeable {
         S3Storage.configure(settings);
     }
 
-    long count(String expression) {
+    public long count(String expression) {
         return requests.stream().filter(each -> each.matches(expression)).count();
     }
 
@@ -96,6 +97,9 @@ final class Proxy implements Closeable {
                 client.close();
             } else if (fault == Fault.IGNORED_CONDITION && bytes.startsWith("HTTP/1.1 412")) {
                 answer(client, "200 OK");
+            } else if (fault == Fault.BROKEN_BODY && !isFirst) {
+                client.getOutputStream().write(bytes.getBytes(ISO_8859_1));
+                client.shutdownOutput();
             } else if (fault == Fault.STALLED_BODY && isFirst) {
                 client.getOutputStream().write(bytes.getBytes(ISO_8859_1), 0, bytes.length() - 1);
             }

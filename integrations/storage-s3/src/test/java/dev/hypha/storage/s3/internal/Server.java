@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.UUID;
 
 /// The one SeaweedFS of these tests.
-final class Server {
+public final class Server {
     private static LocalS3 running;
     private static S3Store direct;
 
     private Server() {}
 
-    static synchronized LocalS3 get() {
+    public static synchronized LocalS3 get() {
         assumeTrue(LocalS3.isInstalled(), LocalS3.MISSING);
         if (running == null) {
             try {
@@ -39,13 +39,15 @@ final class Server {
     }
 
     /// A client whose requests no [Proxy] sees.
-    static S3Store store() {
+    public static S3Store store() {
         get();
         return direct;
     }
 
+    /// Its settings, with some others.
+    ///
     /// @param changes names and values alternately
-    static Map<String, String> settings(String... changes) {
+    public static Map<String, String> settings(String... changes) {
         Map<String, String> all = new HashMap<>(get().settings());
         for (int at = 0; at < changes.length; at += 2) {
             all.put(changes[at], changes[at + 1]);
@@ -53,15 +55,15 @@ final class Server {
         return all;
     }
 
-    static ObjectPath newPrefix() {
+    public static ObjectPath newPrefix() {
         return new ObjectPath("hypha", UUID.randomUUID().toString());
     }
 
-    static void put(ObjectPath path, String text) throws IOException {
+    public static void put(ObjectPath path, String text) throws IOException {
         store().save(path, text.getBytes(UTF_8));
     }
 
-    static String text(ObjectPath path) throws IOException {
+    public static String text(ObjectPath path) throws IOException {
         return UTF_8.decode(store().load(path).orElseThrow().bytes()).toString();
     }
 
@@ -81,7 +83,7 @@ final class Server {
         return lines;
     }
 
-    static List<ObjectStore.Upload> uploads(ObjectPath prefix) {
+    public static List<ObjectStore.Upload> uploads(ObjectPath prefix) {
         return store()
                 .client
                 .listMultipartUploads(it -> it.bucket(prefix.bucket()).prefix(prefix.prefix()))

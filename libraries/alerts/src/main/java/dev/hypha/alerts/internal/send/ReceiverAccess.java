@@ -3,10 +3,10 @@ package dev.hypha.alerts.internal.send;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.security.SecurityRefusal;
-import dev.hypha.security.internal.HttpClients;
 import dev.hypha.security.pem.Passphrase;
 import dev.hypha.security.pem.Pem;
 import dev.hypha.security.pem.PemKeys;
+import dev.hypha.spi.internal.HttpClients;
 import dev.hypha.spi.internal.SecretFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

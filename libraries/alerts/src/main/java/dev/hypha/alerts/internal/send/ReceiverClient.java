@@ -2,8 +2,8 @@ package dev.hypha.alerts.internal.send;
 
 import dev.hypha.alerts.Alert;
 import dev.hypha.alerts.internal.AlertJson;
-import dev.hypha.security.internal.HttpClients;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.HttpClients;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

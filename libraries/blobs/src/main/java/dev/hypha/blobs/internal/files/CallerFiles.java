@@ -3,7 +3,6 @@ package dev.hypha.blobs.internal.files;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
-import dev.hypha.spi.internal.FileSnapshot;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -14,16 +13,19 @@ final class CallerFiles implements FileCarrier.End {
     private final FileSender sender;
     private final FileReceiver receiver;
     private final CommonOffers common;
+    private final BucketOffers bucket;
     private final LongFunction<Optional<FileCarrier.Spawned>> calls;
 
     CallerFiles(
             FileCarrier.Wire wire,
             FileDisk disk,
             CommonOffers common,
+            BucketOffers bucket,
             LongFunction<Optional<FileCarrier.Spawned>> calls) {
         this.sender = new FileSender(wire);
         this.receiver = new FileReceiver(wire, disk);
         this.common = common;
+        this.bucket = bucket;
         this.calls = calls;
     }
 
@@ -34,18 +36,27 @@ final class CallerFiles implements FileCarrier.End {
             case FileMessage.Result result -> receive(result);
             case FileMessage.Locate request -> common.locate(request, calls.apply(request.task()));
             case FileMessage.Placed result -> common.take(result, calls.apply(result.task()));
-            case FileMessage.Location _ ->
+            case FileMessage.Sign request -> bucket.sign(request, calls.apply(request.task()));
+            case FileMessage.Upload request -> bucket.sign(request, calls.apply(request.task()));
+            case FileMessage.Uploaded result -> bucket.take(result, calls);
+            case FileMessage.Location _, FileMessage.Address _ ->
                 throw new WireException("HYP-WIRE-001 a callee must not say where a file lies");
             case FileMessage.Part part -> receiver.received(part);
             case FileMessage.Ack(int cost) -> sender.acknowledged(cost);
-            case FileMessage.Done(long transfer) -> sender.arrived(transfer);
-            case FileMessage.Stop(long transfer, String why) -> sender.stopped(transfer, why);
+            case FileMessage.Done(long transfer) -> {
+                sender.arrived(transfer);
+                bucket.ended(transfer);
+            }
+            case FileMessage.Stop(long transfer, String why) -> {
+                sender.stopped(transfer, why);
+                bucket.ended(transfer);
+            }
         }
     }
 
     private void send(FileMessage.Want want) {
         Optional<FileCarrier.Spawned> call = calls.apply(want.task());
-        Optional<FileSnapshot> file = call.flatMap(it -> it.argument(want.key()));
+        Optional<OutgoingTree> file = call.flatMap(it -> argumentOf(it, want.key()));
         if (file.isEmpty()) {
             sender.refuse(want.transfer());
             return;
@@ -57,13 +68,19 @@ final class CallerFiles implements FileCarrier.End {
         });
     }
 
+    private static Optional<OutgoingTree> argumentOf(FileCarrier.Spawned call, String key) {
+        return call.argument(key)
+                .<OutgoingTree>map(OutgoingTree.OfDisk::new)
+                .or(() -> call.object(key).map(OutgoingTree.OfBucket::new));
+    }
+
     private void receive(FileMessage.Result result) {
         calls.apply(result.task())
                 .ifPresentOrElse(
                         call -> receiver.expect(result.transfer(), result.file(), new FileReceiver.Listener() {
                             @Override
                             public void arrived(Path folder) {
-                                call.received(result.file(), folder);
+                                call.received(result.file(), FileCarrier.Received.in(folder, result.file()));
                             }
 
                             @Override
@@ -82,5 +99,6 @@ final class CallerFiles implements FileCarrier.End {
     public void closed() {
         sender.close();
         receiver.close();
+        bucket.close();
     }
 }

@@ -38,6 +38,7 @@ final class CommonInputs implements FileCarrier.Inputs {
             admission.complete(0L); // so that the next calls need not wait for this round trip
         }
         CompletableFuture<?>[] looks = files.stream()
+                .filter(file -> !file.isObject())
                 .map(file -> requests.find(task, file).thenAccept(it -> it.ifPresent(seen -> found.put(file, seen))))
                 .toArray(CompletableFuture<?>[]::new);
         var _ = CompletableFuture.allOf(looks).whenComplete((_, _) -> {
@@ -83,7 +84,8 @@ final class CommonInputs implements FileCarrier.Inputs {
         for (var each : found.entrySet()) {
             Optional<Path> changed = each.getValue().changedFile();
             if (changed.isPresent()) {
-                throw new FileCarrier.Trouble(true, FileSender.describeChange(changed.get(), "before its call began"));
+                throw new FileCarrier.Trouble(
+                        true, OutgoingTree.describeChange(changed.get(), "before its call began"));
             }
             files.put(each.getKey(), DataFile.of(each.getValue().tree().top().path()));
         }

@@ -71,7 +71,7 @@ final class CommonOffers {
             FileMessage answer = new FileMessage.Stop(result.transfer(), "");
             try {
                 if (call.isPresent()) {
-                    call.get().received(result.file(), checkedFolderOf(result));
+                    call.get().received(result.file(), FileCarrier.Received.in(checkedFolderOf(result), result.file()));
                     answer = new FileMessage.Done(result.transfer());
                 }
             } catch (IOException e) {

@@ -1,6 +1,5 @@
 package dev.hypha.blobs.internal.files;
 
-import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.FileReference;
@@ -13,17 +12,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongFunction;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -43,25 +38,22 @@ final class CommonRequests {
     private record Found(@Nullable Path folder, Instant since) {}
 
     private final FileCarrier.Wire wire;
-    private final NodeId node;
     private final CommonFolders folders;
-    private final LongSupplier transfers;
-    private final Map<Long, CompletableFuture<FileMessage>> asked = new ConcurrentHashMap<>();
+    private final Questions questions;
+    private final TravelWarnings warnings;
     private final Executor finding;
     private final Executor placing;
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
-    private volatile boolean closed;
+    private final AtomicBoolean hasWarnedOfResult = new AtomicBoolean();
     private volatile @Nullable Found last;
 
     // Only for the thread that finds.
     private boolean hasMissedLast;
 
-    /// @param transfers numbers those of the connection
-    CommonRequests(FileCarrier.Wire wire, NodeId node, CommonFolders folders, LongSupplier transfers) {
+    CommonRequests(FileCarrier.Wire wire, CommonFolders folders, Questions questions, TravelWarnings warnings) {
         this.wire = wire;
-        this.node = node;
         this.folders = folders;
-        this.transfers = transfers;
+        this.questions = questions;
+        this.warnings = warnings;
         this.finding = IdleThreads.serial("hypha-files-common-of-" + wire.peer());
         this.placing = IdleThreads.serial("hypha-files-common-to-" + wire.peer());
     }
@@ -70,46 +62,13 @@ final class CommonRequests {
         return !folders.all().isEmpty() && wire.peerKnowsCommonFolders();
     }
 
-    // ---- messages
-
-    private CompletableFuture<FileMessage> ask(LongFunction<FileMessage> question) {
-        long transfer = transfers.getAsLong();
-        CompletableFuture<FileMessage> answer = new CompletableFuture<>();
-        asked.put(transfer, answer);
-        if (closed) {
-            close();
-        } else {
-            wire.send(question.apply(transfer)::write, () -> {});
-        }
-        return answer;
-    }
-
     private CompletableFuture<Optional<FileMessage.Location>> locate(long task, String key) {
-        return ask(transfer -> new FileMessage.Locate(transfer, task, key))
+        return questions
+                .ask(transfer -> new FileMessage.Locate(transfer, task, key))
                 .thenApply(answer -> answer instanceof FileMessage.Location found
                                 && !found.path().isEmpty()
                         ? Optional.of(found)
                         : Optional.empty());
-    }
-
-    /// Takes a message that may answer one of its questions.
-    void answered(long transfer, FileMessage answer) {
-        Optional.ofNullable(asked.remove(transfer)).ifPresent(question -> question.complete(answer));
-    }
-
-    void close() {
-        closed = true;
-        asked.keySet().forEach(each -> answered(each, new FileMessage.Stop(each, "")));
-    }
-
-    private void warnOnce(String files, String trouble) {
-        if (warned.add(files)) {
-            LOG.warn("HYP-FILE-007 node {} {}; so such {} travel", node, printable(trouble), files);
-        }
-    }
-
-    private static String printable(String text) {
-        return text.replaceAll("\\p{Cntrl}", "?");
     }
 
     // ---- arguments
@@ -131,7 +90,7 @@ final class CommonRequests {
             } catch (IOException e) {
                 if (look > pauses) {
                     hasMissedLast = true;
-                    warnOnce(
+                    warnings.warnOnce(
                             "arguments",
                             "does not see " + location.path() + " as its caller does: " + FileTrouble.of(e));
                     return Optional.empty();
@@ -181,11 +140,11 @@ final class CommonRequests {
         if (argument != null
                 && Objects.equals(argument.folder, result.path().getParent())
                 && result.modified().toInstant().plus(LOOK_PAUSE).isAfter(argument.since)
-                && warned.add("beside")) {
+                && !hasWarnedOfResult.getAndSet(true)) {
             LOG.warn(
                     "HYP-FILE-003 a function has written its result {} beside its argument, in a folder that all calls"
                             + " share; calls that use one name get each other's results, so write in task.folder()",
-                    printable(result.path().toString()));
+                    TravelWarnings.printable(result.path().toString()));
         }
     }
 
@@ -196,7 +155,7 @@ final class CommonRequests {
             return Optional.of(ResultCopy.write(folders.find(allResults), file.name(), snapshot, isStopped));
         } catch (IOException e) {
             if (!isStopped.getAsBoolean() && snapshot.changedFile().isEmpty()) {
-                warnOnce("results", "cannot write to " + allResults + ": " + FileTrouble.of(e));
+                warnings.warnOnce("results", "cannot write to " + allResults + ": " + FileTrouble.of(e));
             }
             return Optional.empty();
         }
@@ -205,13 +164,14 @@ final class CommonRequests {
     /// After a break the caller may or may not have the copy, but it has no outcome that would use it.
     private CompletableFuture<Boolean> handOver(long task, FileReference file, ResultCopy copy) {
         String name = String.valueOf(copy.folder().getFileName());
-        return ask(transfer -> new FileMessage.Placed(transfer, task, file, name, copy.mark()))
+        return questions
+                .ask(transfer -> new FileMessage.Placed(transfer, task, file, name, copy.mark()))
                 .thenApplyAsync(
                         answer -> {
                             if (answer instanceof FileMessage.Done) {
                                 return true;
                             } else if (answer instanceof FileMessage.Stop(long _, String why) && !why.isEmpty()) {
-                                warnOnce("results", "has written " + copy.folder() + ", but " + why);
+                                warnings.warnOnce("results", "has written " + copy.folder() + ", but " + why);
                             }
                             TemporaryFolder.delete(copy.folder());
                             return false;

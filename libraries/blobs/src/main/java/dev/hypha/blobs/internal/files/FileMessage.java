@@ -95,6 +95,37 @@ sealed interface FileMessage {
     /// @param folder its folder within that of the caller's results
     record Placed(long transfer, long task, FileReference file, String folder, String mark) implements FileMessage {}
 
+    /// The callee asks for the address of an object of a call's arguments. It may ask again, and ends the transfer
+    /// with [Done].
+    record Sign(long transfer, long task, String key) implements FileMessage {}
+
+    /// The callee asks for the address of one part of a file of a call's result. It ends the transfer with [Uploaded]
+    /// or [Stop].
+    ///
+    /// @param part from 1
+    record Upload(long transfer, long task, FileReference file, long bytes, int part) implements FileMessage {}
+
+    /// The caller's answer to those two.
+    ///
+    /// @param address a secret; empty if the file must travel
+    /// @param bytes of the object, or of each part of the result but its last; -1 if no result has an address
+    /// @param roots the certificates to trust, in the first address of a connection
+    record Address(long transfer, String address, long bytes, String etag, String roots) implements FileMessage {
+        static final long NEVER = -1;
+
+        static Address none(long transfer, long bytes) {
+            return new Address(transfer, "", bytes, "", "");
+        }
+
+        @Override
+        public String toString() {
+            return "the address of transfer " + transfer;
+        }
+    }
+
+    /// The callee has written all parts of a result. The caller answers as for one that has travelled.
+    record Uploaded(long transfer, List<String> etags) implements FileMessage {}
+
     default void write(WireWriter out) {
         switch (this) {
             case Want(long transfer, long task, String key) -> {
@@ -152,6 +183,29 @@ sealed interface FileMessage {
                 out.writeString(folder);
                 out.writeString(mark);
             }
+            case Sign(long transfer, long task, String key) -> {
+                begin(13, transfer, out);
+                out.writeLong(task);
+                out.writeString(key);
+            }
+            case Upload(long transfer, long task, FileReference file, long bytes, int part) -> {
+                begin(14, transfer, out);
+                out.writeLong(task);
+                out.writeString(file.text());
+                out.writeLong(bytes);
+                out.writeInt(part);
+            }
+            case Address(long transfer, String address, long bytes, String etag, String roots) -> {
+                begin(15, transfer, out);
+                out.writeString(address);
+                out.writeLong(bytes);
+                out.writeString(etag);
+                out.writeString(roots);
+            }
+            case Uploaded(long transfer, List<String> etags) -> {
+                begin(16, transfer, out);
+                out.writeString(String.join("\n", etags));
+            }
         }
     }
 
@@ -180,6 +234,11 @@ sealed interface FileMessage {
             case 11 -> new Location(transfer, in.readText(), in.readText(), in.readBoolean());
             case 12 ->
                 new Placed(transfer, in.readLong(), FileReference.parse(in.readText()), in.readText(), in.readText());
+            case 13 -> new Sign(transfer, in.readLong(), in.readText());
+            case 14 ->
+                new Upload(transfer, in.readLong(), FileReference.parse(in.readText()), in.readLong(), in.readInt());
+            case 15 -> new Address(transfer, in.readText(), in.readLong(), in.readText(), in.readText());
+            case 16 -> new Uploaded(transfer, in.readText().lines().toList());
             default -> throw new WireException("HYP-WIRE-001 a FILE of the kind " + kind);
         };
     }

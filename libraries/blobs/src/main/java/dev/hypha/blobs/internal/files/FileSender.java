@@ -9,8 +9,6 @@ import dev.hypha.spi.internal.IdleThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +43,7 @@ final class FileSender {
     ///
     /// @param beginning runs when it is the tree's turn, and gets the future that this method returns
     /// @return completes when the receiver has it, or fails with a [Trouble]. Cancelling it ends the transfer
-    CompletableFuture<Void> send(long transfer, FileSnapshot snapshot, Consumer<CompletableFuture<Void>> beginning) {
+    CompletableFuture<Void> send(long transfer, OutgoingTree tree, Consumer<CompletableFuture<Void>> beginning) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         open.put(transfer, done);
         var _ = done.whenComplete((_, _) -> open.remove(transfer, done));
@@ -56,10 +54,10 @@ final class FileSender {
             try {
                 if (!done.isDone()) {
                     beginning.accept(done);
-                    write(sendEntries(transfer, snapshot, done));
+                    write(sendEntries(transfer, tree, done));
                 }
             } catch (RuntimeException | Error e) {
-                write(failed(transfer, snapshot.tree().top().path() + " cannot be sent: " + e, done));
+                write(failed(transfer, tree + " cannot be sent: " + e, done));
                 throw e;
             }
         });
@@ -68,7 +66,7 @@ final class FileSender {
 
     /// Queues the tree of a result, which its receiver does not expect yet.
     CompletableFuture<Void> send(FileMessage.Result opening, FileSnapshot snapshot) {
-        return send(opening.transfer(), snapshot, _ -> write(opening));
+        return send(opening.transfer(), new OutgoingTree.OfDisk(snapshot), _ -> write(opening));
     }
 
     /// Answers a request for the file of a call that is no longer at the other end.
@@ -77,32 +75,26 @@ final class FileSender {
     }
 
     /// Returns the last part.
-    private FileMessage.Part sendEntries(long transfer, FileSnapshot snapshot, CompletableFuture<Void> done) {
+    private FileMessage.Part sendEntries(long transfer, OutgoingTree tree, CompletableFuture<Void> done) {
         Digest digest = Digest.onlyChecksum();
-        Optional<String> unreadable = Optional.empty();
+        Optional<IOException> thrown = Optional.empty();
         try {
-            for (FileTree.Entry each : snapshot.tree().entries()) {
+            for (OutgoingTree.Item each : tree.items()) {
                 if (!done.isDone()) {
                     write(new FileMessage.Entry(transfer, each.kind(), each.bytes(), each.name()));
                     sendData(transfer, each, digest, done);
                 }
             }
         } catch (IOException e) {
-            unreadable = Optional.of(FileTree.trouble(snapshot.tree().top().path(), e));
+            thrown = Optional.of(e);
         }
         if (done.isDone()) {
             return new FileMessage.Failed(transfer, "");
         }
-        Optional<String> why = snapshot.changedFile().map(file -> describeChange(file, "before it had travelled"));
-        why = why.isPresent() ? why : unreadable;
+        Optional<String> why = tree.trouble(thrown);
         return why.isPresent()
                 ? failed(transfer, why.get(), done)
                 : new FileMessage.End(transfer, (int) digest.checksum());
-    }
-
-    static String describeChange(Path file, String when) {
-        return file + " was " + (Files.exists(file) ? "changed" : "deleted or moved") + " " + when
-                + "; leave it as it is until its call has ended";
     }
 
     private static FileMessage.Part failed(long transfer, String why, CompletableFuture<Void> done) {
@@ -110,14 +102,12 @@ final class FileSender {
         return new FileMessage.Failed(transfer, why);
     }
 
-    private void sendData(long transfer, FileTree.Entry file, Digest digest, CompletableFuture<Void> done)
+    private void sendData(long transfer, OutgoingTree.Item file, Digest digest, CompletableFuture<Void> done)
             throws IOException {
-        if (file.isFolder()) {
+        if (file.kind() == FileTree.Kind.FOLDER) {
             return;
-        } else if (!file.isAsListed()) { // it may be a pipe by now, which would block for ever
-            throw new IOException("it has changed");
         }
-        try (InputStream in = Files.newInputStream(file.path())) {
+        try (InputStream in = file.content().open()) {
             for (long left = file.bytes(); left > 0 && !done.isDone(); left -= PIECE_BYTES) {
                 byte[] piece = new byte[(int) Math.min(left, PIECE_BYTES)];
                 if (in.readNBytes(piece, 0, piece.length) < piece.length) {

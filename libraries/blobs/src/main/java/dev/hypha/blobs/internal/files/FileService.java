@@ -14,6 +14,8 @@ public final class FileService implements NodeService, FileCarrier {
     private final NodeId node;
     private final CommonFolders common;
     private final CommonResults results;
+    private final StoreServers servers;
+    private final BucketResults objects;
     private final FileDisk disk;
     private final InputStore store;
 
@@ -21,10 +23,11 @@ public final class FileService implements NodeService, FileCarrier {
     ///
     /// @param parent the folder in which it makes its own
     /// @param limit the most room for the arguments of calls
-    /// @param common the folders that it has in common with other nodes
-    public FileService(NodeInfo node, Path parent, long limit, List<Path> common) {
+    public FileService(NodeInfo node, Path parent, long limit, CommonPlaces places) {
         this.node = node.id();
-        this.common = new CommonFolders(common);
+        this.common = new CommonFolders(places.folders());
+        this.servers = places.servers();
+        this.objects = new BucketResults(places.bucket());
         // Nothing would delete the folder of a killed worker, whose successor may run on another machine.
         this.results = new CommonResults(node.runsCalls() ? List.of() : this.common.all());
         this.disk = new FileDisk(node.id(), parent);
@@ -38,12 +41,13 @@ public final class FileService implements NodeService, FileCarrier {
 
     @Override
     public End callerEnd(Wire wire, LongFunction<Optional<Spawned>> calls) {
-        return new CallerFiles(wire, disk, new CommonOffers(wire, common, results), calls);
+        return new CallerFiles(
+                wire, disk, new CommonOffers(wire, common, results), new BucketOffers(wire, objects), calls);
     }
 
     @Override
     public CalleeEnd calleeEnd(Wire wire) {
-        return new CalleeFiles(wire, disk, store, node, common);
+        return new CalleeFiles(wire, disk, store, node, common, servers);
     }
 
     @Override
@@ -59,5 +63,6 @@ public final class FileService implements NodeService, FileCarrier {
         store.close();
         disk.close();
         results.close();
+        objects.close();
     }
 }

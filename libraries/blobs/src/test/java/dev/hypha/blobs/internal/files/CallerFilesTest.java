@@ -13,6 +13,7 @@ import dev.hypha.spi.WireWriter;
 import dev.hypha.spi.internal.FileReference;
 import dev.hypha.spi.internal.FileSnapshot;
 import dev.hypha.spi.internal.FileTree;
+import dev.hypha.spi.internal.StoredObject;
 import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +55,12 @@ class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
         Path common = Files.createDirectory(folder.resolve("common"));
         commonResults = new CommonResults(List.of(common));
         CommonOffers offers = new CommonOffers(this, new CommonFolders(List.of(common)), commonResults);
-        caller = new CallerFiles(this, disk, offers, task -> task == TASK ? Optional.of(this) : Optional.empty());
+        caller = new CallerFiles(
+                this,
+                disk,
+                offers,
+                new BucketOffers(this, new BucketResults(Optional.empty())),
+                task -> task == TASK ? Optional.of(this) : Optional.empty());
     }
 
     @AfterEach
@@ -71,6 +77,11 @@ class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
 
     @Override
     public boolean peerKnowsCommonFolders() {
+        return true;
+    }
+
+    @Override
+    public boolean peerKnowsAddresses() {
         return true;
     }
 
@@ -99,8 +110,13 @@ class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
     }
 
     @Override
-    public void received(FileReference file, Path at) {
-        results.add(at.resolve(file.name()));
+    public Optional<StoredObject> object(String key) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void received(FileReference file, FileCarrier.Received result) {
+        results.add(result.place().path());
     }
 
     private void say(FileMessage... messages) {
@@ -233,6 +249,20 @@ class CallerFilesTest implements FileCarrier.Wire, FileCarrier.Spawned {
 
         assertEquals(FileMessage.Location.none(1), answers.take());
         assertEquals(FileMessage.Location.none(2), answers.take());
+    }
+
+    @Test
+    void aCalleeGetsNoAddressButForTheFilesOfItsCall() throws Exception {
+        FileReference file = new FileReference("key", 4096, "out");
+        say(new FileMessage.Sign(1, TASK, "ab"), new FileMessage.Sign(2, TASK, "s3://films/secret"));
+        say(new FileMessage.Upload(3, TASK + 1, file, 3, 1), new FileMessage.Upload(4, TASK, file, 4097, 1));
+        say(new FileMessage.Upload(5, TASK, file, 3, 1), new FileMessage.Uploaded(6, List.of("ef")));
+
+        for (int transfer = 1; transfer <= 4; transfer++) {
+            assertEquals(FileMessage.Address.none(transfer, 0), answers.take());
+        }
+        assertEquals(FileMessage.Address.none(5, FileMessage.Address.NEVER), answers.take());
+        assertEquals(new FileMessage.Stop(6, ""), answers.take());
     }
 
     @Test

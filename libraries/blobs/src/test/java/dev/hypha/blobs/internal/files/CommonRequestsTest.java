@@ -16,7 +16,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,8 @@ class CommonRequestsTest implements FileCarrier.Wire {
     @TempDir
     Path folder;
 
-    private final AtomicLong transfers = new AtomicLong();
+    private final Questions questions = new Questions(this);
+    private long transfer;
     private CommonRequests requests;
     private Path file;
     private String mark;
@@ -39,7 +39,7 @@ class CommonRequestsTest implements FileCarrier.Wire {
     void start() throws IOException {
         Path common = Files.createDirectory(folder.resolve("common"));
         requests = new CommonRequests(
-                this, new NodeId("callee"), new CommonFolders(List.of(common)), transfers::incrementAndGet);
+                this, new CommonFolders(List.of(common)), questions, new TravelWarnings(new NodeId("callee")));
         file = common.resolve("x");
         mark = TreeMark.ofArgument(FileTree.of(write(folder.resolve("x"), "a".repeat(BYTES))));
     }
@@ -59,6 +59,11 @@ class CommonRequestsTest implements FileCarrier.Wire {
     }
 
     @Override
+    public boolean peerKnowsAddresses() {
+        return true;
+    }
+
+    @Override
     public void signal(Consumer<WireWriter> message) {}
 
     @Override
@@ -66,7 +71,8 @@ class CommonRequestsTest implements FileCarrier.Wire {
 
     private boolean finds(Path named) {
         var found = requests.find(1, new FileReference("key", BYTES, "x"));
-        requests.answered(transfers.get(), new FileMessage.Location(transfers.get(), named.toString(), mark, false));
+        transfer++;
+        questions.answered(transfer, new FileMessage.Location(transfer, named.toString(), mark, false));
         return found.join().isPresent();
     }
 
@@ -93,7 +99,7 @@ class CommonRequestsTest implements FileCarrier.Wire {
     void theEndOfTheConnectionEndsItsQuestions() {
         var found = requests.find(1, new FileReference("key", BYTES, "x"));
 
-        requests.close();
+        questions.close();
 
         assertEquals(Optional.empty(), found.join());
     }

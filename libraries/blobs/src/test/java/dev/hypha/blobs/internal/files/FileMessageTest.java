@@ -66,6 +66,17 @@ class FileMessageTest {
                         new FileMessage.Placed(1, 7, new FileReference("cd", 4096, "b"), "f", "ef")));
     }
 
+    @Test
+    void soAreThoseAboutSignedAddresses() throws IOException {
+        assertFixture(
+                "files-3",
+                List.of(
+                        new FileMessage.Sign(1, 7, "s3-ab"),
+                        new FileMessage.Upload(1, 7, new FileReference("cd", 4096, "b"), 3, 1),
+                        new FileMessage.Address(1, "https://s/a?b", 3, "ef", "PEM"),
+                        new FileMessage.Uploaded(1, List.of("ef", "gh"))));
+    }
+
     private static void assertFixture(String name, List<FileMessage> messages) throws IOException {
         List<String> fixture = Files.readAllLines(Path.of("src/test/resources", name, "messages.hex"));
 

@@ -1,11 +1,16 @@
-package dev.hypha.security.internal;
+package dev.hypha.spi.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collection;
@@ -39,6 +44,12 @@ public final class HttpClients {
         KeyStore own = emptyStore();
         own.setKeyEntry("own", key, new char[0], chain.toArray(X509Certificate[]::new));
         return context(roots, own);
+    }
+
+    /// Reads certificates in PEM; none from an empty text.
+    public static Collection<? extends Certificate> certificatesIn(String pem) throws CertificateException {
+        return CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)));
     }
 
     private static SSLContext context(Collection<? extends Certificate> roots, KeyStore own)

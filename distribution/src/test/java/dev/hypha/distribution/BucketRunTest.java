@@ -1,0 +1,83 @@
+package dev.hypha.distribution;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.Trial;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `hypha run --common s3://...` with workers that are processes.
+@Tag("trial")
+class BucketRunTest extends RunFixture {
+    static final Path SAMPLE = Programs.HOME.resolve("samples/scripts/Compress.java");
+    static final Object[] BATCH = {"--common", "s3://hypha/tmp", SAMPLE, "s3://hypha/in", "s3://hypha/out"};
+
+    private BucketServer store;
+    private Path in;
+
+    @BeforeEach
+    void startStore() throws IOException {
+        store = closeAtEnd(new BucketServer(folder.resolve("store"), List.of()));
+        variables.putAll(store.variables("127.0.0.1"));
+        in = Files.createDirectory(folder.resolve("in"));
+    }
+
+    private void makeInputs(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            Files.writeString(in.resolve("day " + i + ".log"), "line " + i);
+        }
+        store.copy(in, "s3://hypha/in");
+    }
+
+    @Test
+    void theSampleCompressesObjectsAndLeavesNothingElse() throws Exception {
+        makeInputs(3);
+
+        String output = run(join(BATCH, "--workers=1")).endsWith(0);
+
+        assertFalse(output.contains("HYP-"), output);
+        store.assertCompressed(in, "s3://hypha/out");
+        assertEquals(0, store.count("s3://hypha/tmp"));
+    }
+
+    @Test
+    @Tag("long")
+    void aKilledBatchGoesOnAndAFinishedOneNeedsNoCall() throws Exception {
+        int files = Trial.size(1_000, 10_000);
+        makeInputs(files);
+        ChildJvm first = run(BATCH);
+        Await.until(first::output, () -> store.count("s3://hypha/out") > 100);
+        first.kill();
+        assertTrue(store.count("s3://hypha/tmp") > 0);
+
+        assertHas(run(BATCH).endsWith(0), "results remembered");
+        assertEquals(0, store.count("s3://hypha/tmp"));
+        assertHas(run(BATCH).endsWith(0), "0 calls", String.format(Locale.ROOT, "%,d results remembered", files));
+        store.assertCompressed(in, "s3://hypha/out");
+    }
+
+    @Test
+    @Tag("long")
+    void aHostGetsTheJarsForBuckets() throws Exception {
+        makeInputs(3);
+        usedHost("login", "");
+        Object[] words =
+                variables.keySet().stream().map(name -> "--env=" + name).toArray();
+
+        run(join(join(BATCH, words), "--on", "login", "--on-config", "ssh_config"))
+                .endsWith(0);
+
+        store.assertCompressed(in, "s3://hypha/out");
+    }
+}
