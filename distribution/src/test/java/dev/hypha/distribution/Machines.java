@@ -103,7 +103,7 @@ final class Machines implements AutoCloseable {
     List<ProcessHandle> processesOf(String host) throws IOException {
         return Network.of(networkFile(host)).processes().stream()
                 .filter(each -> !Network.commandOf(each)
-                        .matches("(sshd|sshd-session|munged|slurmctld|slurmscriptd|slurmd|slurmstepd)[: ].*"))
+                        .matches("(: )?(sshd|sshd-session|munged|slurmctld|slurmscriptd|slurmd|slurmstepd)[: ].*"))
                 .toList();
     }
 

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.Installed;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,13 @@ class NightOnSlurmTest extends DetachedFixture {
         Await.value(machines::processes, List::isEmpty);
     }
 
+    /// A kill loses the results of the last moment.
+    private void awaitRememberedHalf(ChildJvm run) {
+        run.await(HALF);
+        File pieces = machines.folder.resolve("home/remembered/results-2").toFile();
+        Await.until(() -> Stream.ofNullable(pieces.list()).flatMap(Stream::of).anyMatch(it -> it.startsWith("@")));
+    }
+
     @Test
     void hostsFinishARunWhileTheUserIsCutOffForTenTimesTheGrace() throws Exception {
         ChildJvm run = night(3, ON_SLURM);
@@ -71,7 +80,7 @@ class NightOnSlurmTest extends DetachedFixture {
     @Test
     void hostsAreFreedWhenTheLoginNodeIsKilledAndAgainFinishesTheBatch() throws Exception {
         ChildJvm run = night(0, ON_SLURM);
-        run.await(HALF);
+        awaitRememberedHalf(run);
 
         machines.killProcessesOf("gate");
 
@@ -79,7 +88,7 @@ class NightOnSlurmTest extends DetachedFixture {
         assertHas(row("night-1"), "killed 137");
         assertNothingRuns();
         dawn();
-        assertHas(assertWhole(runs("again", "night-1"), 0), "2 results remembered");
+        assertHas(assertWhole(runs("again", "night-1"), 0), " remembered");
         assertNothingRuns();
     }
 
@@ -99,7 +108,11 @@ class NightOnSlurmTest extends DetachedFixture {
         ChildJvm attached = runs("attach", "night-2");
         attached.await(HALF);
         attached.terminateAndWait();
-        Await.value(() -> machines.processesOf("gate"), List::isEmpty);
+        Await.value(
+                () -> machines.processesOf("gate").stream()
+                        .map(Network::commandOf)
+                        .toList(),
+                List::isEmpty);
         assertEquals(2, jobs().size());
         assertHas(runs("stop", "night-2").endsWith(0), "stopped");
         assertNothingRuns();
