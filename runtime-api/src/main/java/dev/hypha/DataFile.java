@@ -37,8 +37,8 @@ public final class DataFile {
     }
 
     /// Names a file, a folder or an object of a bucket, without reading it. An object needs the artifact `storage-s3`
-    /// on this node alone. It stands for the version that the store has at its first use, and a call fails if that
-    /// is gone before it has travelled.
+    /// on this node alone. A call gets the version that the store has at `spawn`, and fails if that is gone before
+    /// it has travelled.
     ///
     /// @param location a path, or `s3://bucket/key` without any escaping
     /// @return an object that equals any other of this location
@@ -47,7 +47,8 @@ public final class DataFile {
         return new DataFile(FileContent.at(location));
     }
 
-    /// Lists the files in a folder, or the objects below a prefix that have no further slash in their keys.
+    /// Lists the files in a folder, or the objects below a prefix that have no further slash in their keys. Each
+    /// object stands for the version that was listed.
     ///
     /// @param location a path, or `s3://bucket/prefix`
     /// @return them in the order of their names, without folders

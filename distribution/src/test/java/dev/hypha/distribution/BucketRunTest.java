@@ -69,6 +69,20 @@ class BucketRunTest extends RunFixture {
 
     @Test
     @Tag("long")
+    void aStoppedRunLeavesNoResultsAndItsRepeatNeedsTheSameStore() throws Exception {
+        makeInputs(300);
+        run(join(BATCH, "--detach")).endsWith(0);
+        Await.until(() -> store.count("s3://hypha/tmp") > 0);
+
+        hypha("runs", "stop", "compress-1").endsWith(0);
+
+        assertEquals(0, store.count("s3://hypha/tmp"));
+        variables.remove("HYPHA_S3_ENDPOINT");
+        assertHas(hypha("runs", "again", "compress-1").endsWith(2), "has the variable HYPHA_S3_ENDPOINT");
+    }
+
+    @Test
+    @Tag("long")
     void aHostGetsTheJarsForBuckets() throws Exception {
         makeInputs(3);
         usedHost("login", "");

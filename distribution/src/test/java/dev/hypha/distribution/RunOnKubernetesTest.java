@@ -139,7 +139,11 @@ class RunOnKubernetesTest extends SchedulerSuite {
         Await.until(run::output, () -> store.count("s3://hypha/out/.remembered/result-files") >= 4);
         store.restart();
 
-        assertHas(run.endsWith(1), "13 succeeded", "s3://hypha/in/notes was replaced");
+        assertHas(
+                run.endsWith(1),
+                "13 succeeded",
+                "s3://hypha/in/notes was replaced",
+                "failed: file=s3://hypha/in/notes");
         assertTrue(cluster.usersBytesAt(store.port) < bytes / 100, cluster.usersBytesAt(store.port) + " bytes");
         Files.delete(in.resolve("notes"));
         store.assertCompressed(in, "s3://hypha/out");

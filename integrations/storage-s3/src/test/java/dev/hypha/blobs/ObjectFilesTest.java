@@ -73,20 +73,22 @@ class ObjectFilesTest extends BucketFixture {
     @ParameterizedTest
     @EnumSource
     void aLargeObjectArrivesUnchanged(Way way) throws Exception {
-        byte[] content = new byte[11 << 20];
+        byte[] content = new byte[17 << 20];
         new Random(1).nextBytes(content);
         DataFile input =
                 DataFile.of(Files.write(folder.resolve("large"), content)).saveAs(top + "/in/large");
         try (DistributedRuntime runtime = runtimeOf(way)) {
             DataFile saved = runtime.spawn(StudioCalls.same(input)).join().saveAs(top + "/out/large");
 
-            assertEquals(
-                    -1,
-                    Files.mismatch(
-                            folder.resolve("large"),
-                            saved.saveAs(folder.resolve("back")).path()));
+            for (DataFile each : List.of(saved, input.saveAs(top + "/out/copy"))) {
+                assertEquals(
+                        -1,
+                        Files.mismatch(
+                                folder.resolve("large"),
+                                each.saveAs(folder.resolve("back")).path()));
+            }
         }
-        assertEquals(Thresholds.of(0, way == Way.BY_WORKERS ? 9 : 6), proxy.count("PUT .*partNumber.*"));
+        assertEquals(way == Way.BY_WORKERS ? Thresholds.of(1, 2) : 0, proxy.count("PUT" + SIGNED));
         assertEquals(List.of(), Server.uploads(top));
     }
 
@@ -102,8 +104,43 @@ class ObjectFilesTest extends BucketFixture {
                     runtime.spawn(StudioCalls.upper(DataFile.at(top + "/in"))),
                     "HYP-FILE-001",
                     top + "/in cannot be read: there is no such object");
+            assertHas(
+                    assertThrows(IOException.class, () -> listed.saveAs(top + "/out/a"))
+                            .getMessage(),
+                    "was replaced");
+            assertEquals(List.of(), keysBelow("out"));
             assertEquals("RUM", read(runtime.spawn(StudioCalls.upper(again)).join()));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLocationStandsForWhatLiesThereAsAPathDoes(Way way) throws Exception {
+        DataFile model = DataFile.at(top + "//model");
+        try (DistributedRuntime runtime = runtimeOf(way)) {
+            for (String each : List.of("tea", "rum")) {
+                text("next", each).saveAs(top + "/model");
+
+                assertEquals(each, read(runtime.spawn(StudioCalls.same(model)).join()));
+                assertEquals(each, read(model));
+                Files.delete(model.path());
+                assertEquals(each, read(model));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aResultThatTheProgramHasEditedCountsWithItsEdit(Way way) throws Exception {
+        try (DistributedRuntime runtime = runtimeOf(way)) {
+            DataFile result =
+                    runtime.spawn(StudioCalls.upper(object("in/a", "tea"))).join();
+            Files.writeString(result.path(), "gin");
+
+            assertEquals("GIN", read(runtime.spawn(StudioCalls.upper(result)).join()));
+            result.saveAs(top + "/out/a");
+        }
+        assertEquals("gin", output("a"));
     }
 
     @Test
@@ -157,6 +194,10 @@ class ObjectFilesTest extends BucketFixture {
                 assertThrows(IOException.class, () -> parts.saveAs(top + "/out/parts"))
                         .getMessage(),
                 "pack it");
+        assertHas(
+                assertThrows(IOException.class, () -> text("a", "").saveAs("s3://mistyped/a"))
+                        .getMessage(),
+                "create the bucket");
         assertEquals(List.of("a", "empty"), namesIn(parts.path()));
         assertHas(
                 assertThrows(IllegalArgumentException.class, () -> parts.saveAs(top + "/out/"))

@@ -36,7 +36,7 @@ public final class CallArguments {
     public static String pathOf(DataFile file) {
         Path here = Path.of("").toAbsolutePath();
         return DataFiles.contentOf(file) instanceof PlacedFile placed
-                        && placed.place() instanceof FilePlace.OnDisk
+                        && placed.isOnDisk()
                         && file.path().startsWith(here)
                         && !file.path().equals(here)
                 ? here.relativize(file.path()).toString()

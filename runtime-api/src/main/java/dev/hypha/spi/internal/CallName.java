@@ -14,6 +14,14 @@ import java.util.Optional;
 public final class CallName {
     private static final int PATH_CHARS_MAX = 500;
 
+    /// Shown without a look at the disk.
+    private record Location(String text) {
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
     private final Optional<String> given;
     private final Map<String, Object> arguments = new LinkedHashMap<>();
 
@@ -23,7 +31,7 @@ public final class CallName {
         if (given.isEmpty()) {
             CallArguments.of(call).forEach((name, value) -> {
                 if (value instanceof DataFile file) {
-                    arguments.put(name, new File(CallArguments.pathOf(file)));
+                    arguments.put(name, new Location(CallArguments.pathOf(file)));
                 } else if (mayName(value)) {
                     arguments.put(name, value);
                 }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,7 +21,29 @@ import java.util.stream.Stream;
 public final class FileLocations {
     private static final Pattern OTHER_ADDRESS = Pattern.compile("\\s*([A-Za-z][A-Za-z0-9+.-]+):(//|(?<=[Ss]3:)/).*");
 
+    private static final Set<String> KNOWN_BUCKETS = ConcurrentHashMap.newKeySet();
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
     private FileLocations() {}
+
+    /// Some stores create a mistyped bucket for a write, or answer as if they were overloaded.
+    static void checkBucket(ObjectPath target) throws IOException {
+        if (!KNOWN_BUCKETS.contains(target.bucket())) {
+            PatientStore.change(store -> store.checkReading(target));
+            KNOWN_BUCKETS.add(target.bucket());
+        }
+    }
+
+    /// A folder may have that name, so it is no failure.
+    static void warnIfMeantForBucket(Path target) {
+        if (target.toString().contains("/s3:/") && !HAS_WARNED.getAndSet(true)) {
+            NodeLog.of(FileLocations.class)
+                    .warn(
+                            "HYP-FILE-005 {} is a file of this machine; to save an object, pass s3://... as a String"
+                                    + " and not as a Path",
+                            target);
+        }
+    }
 
     /// Returns the path of what is not in a bucket.
     ///
@@ -58,7 +82,7 @@ public final class FileLocations {
         if (parts.length < 4 || location.endsWith("/")) {
             throw new IllegalArgumentException(location + " is a prefix, and no object; add the name of a file");
         }
-        return new ObjectPath(bucket, parts[3]);
+        return new ObjectPath(bucket, withSingleSlashes(parts[3]));
     }
 
     public static FileContent at(String location) {
@@ -69,7 +93,7 @@ public final class FileLocations {
 
     public static List<FileContent> list(String location) throws IOException {
         if (ObjectPath.is(location)) {
-            return PatientStore.ask(store -> objectsIn(parse(location), store));
+            return PatientStore.ask(store -> objectsIn(prefixOf(location), store));
         }
         try (Stream<Path> all = Files.list(pathOf(location))) {
             return all.filter(Files::isRegularFile)
@@ -107,8 +131,7 @@ public final class FileLocations {
             file.saveAs(target);
             return FileContent.of(target);
         }
-        ObjectPath named = objectOf(location);
-        ObjectPath target = new ObjectPath(named.bucket(), withSingleSlashes(named.key()));
+        ObjectPath target = objectOf(location);
         PlacedFile.of(file).saveAs(target);
         return PlacedFile.ofProgram(target);
     }

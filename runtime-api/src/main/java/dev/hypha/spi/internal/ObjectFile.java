@@ -4,45 +4,33 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An object of a bucket as the content of a file. It stands for the version that it sees first, so that a call gets
-/// the content by which its result is remembered. Thread safe.
+/// An object of a bucket as the content of a file: one version of it, or whichever the store has at each use. Thread
+/// safe.
 public final class ObjectFile implements FilePlace {
     private static final int NAME_BYTES_MAX = 255;
 
     private final ObjectPath object;
     private final String name;
+    private final boolean isOneVersion;
     private final Runnable deleting;
-    private @Nullable StoredObject version;
-    private @Nullable Path download;
+    private @Nullable StoredObject lastSeen;
+    private @Nullable ObjectDownload download;
     private boolean isDeleted;
 
-    /// Loaded with the first download.
-    private static final class Downloads {
-        static final TemporaryFolder FOLDER = new TemporaryFolder(LocalDisk::defaultFolder, "hypha-downloads-");
-
-        static {
-            try {
-                Runtime.getRuntime().addShutdownHook(new Thread(FOLDER::close, "hypha-downloads"));
-            } catch (IllegalStateException e) {
-                // The JVM is ending. The next one deletes the folder.
-            }
-        }
-    }
-
+    /// Any version, as a path stands for whatever lies there.
     ObjectFile(ObjectPath object) {
         this.object = object;
         this.name = object.name();
+        this.isOneVersion = false;
         this.deleting = () -> {};
     }
 
-    /// One that Hypha does not delete.
+    /// One version, which Hypha does not delete.
     public ObjectFile(StoredObject version) {
         this(version, version.path().name(), () -> {});
     }
@@ -54,7 +42,8 @@ public final class ObjectFile implements FilePlace {
     public ObjectFile(StoredObject version, String name, Runnable deleting) {
         this.object = version.path();
         this.name = name;
-        this.version = version;
+        this.isOneVersion = true;
+        this.lastSeen = version;
         this.deleting = deleting;
     }
 
@@ -62,18 +51,28 @@ public final class ObjectFile implements FilePlace {
         return object;
     }
 
-    /// Asks the store the first time.
+    /// May ask the store.
     public synchronized StoredObject version() throws IOException {
         if (isDeleted) {
             throw new NoSuchFileException(name, null, "HYP-FILE-005 " + PlacedFile.GONE);
-        } else if (version == null) {
-            version = PatientStore.ask(store -> store.stat(object))
+        } else if (lastSeen == null || !isOneVersion) {
+            lastSeen = PatientStore.ask(store -> store.stat(object))
                     .orElseThrow(() -> new NoSuchFileException(
                             object.toString(),
                             null,
                             "there is no such object; DataFile.list gives the objects below a prefix"));
         }
-        return version;
+        return lastSeen;
+    }
+
+    /// Whether its last use has seen a version, and nobody has edited that since.
+    public synchronized boolean wasLast(StoredObject version) {
+        return version.equals(lastSeen) && editedDownload().isEmpty();
+    }
+
+    /// What a program has written at [#path] counts instead of the object.
+    synchronized Optional<Path> editedDownload() {
+        return Optional.ofNullable(download).filter(ObjectDownload::wasEdited).map(ObjectDownload::path);
     }
 
     /// Refuses a name that an object may have, and a file may not.
@@ -83,34 +82,24 @@ public final class ObjectFile implements FilePlace {
         }
     }
 
-    /// Downloads it the first time.
+    /// Downloads it, unless that is done.
     @Override
     public synchronized Path path() {
         try {
-            if (download == null) {
-                download = newDownload(name);
+            StoredObject wanted = version();
+            if (download == null || !download.has(wanted)) {
+                deleteDownload();
+                download = ObjectDownload.of(wanted, name);
             }
-            return download;
+            return download.path();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Path newDownload(String fileName) throws IOException {
-        StoredObject wanted = version();
-        Path folder = Files.createDirectory(Downloads.FOLDER.newPath());
-        try {
-            Path file = FileTree.within(folder, fileName);
-            ObjectTransfers.download(wanted, file);
-            return file;
-        } catch (IOException e) {
-            TemporaryFolder.delete(folder);
-            throw e;
-        }
-    }
-
-    private static void deleteDownload(Path file) {
-        TemporaryFolder.delete(Objects.requireNonNull(file.getParent()));
+    private void deleteDownload() {
+        Optional.ofNullable(download).ifPresent(ObjectDownload::delete);
+        download = null;
     }
 
     @Override
@@ -120,15 +109,16 @@ public final class ObjectFile implements FilePlace {
 
     @Override
     public synchronized void saveAs(Path target, FileSaving.Way way) throws IOException {
-        if (download != null) {
-            FileSaving.save(download, target, way == FileSaving.Way.MOVE ? way : FileSaving.Way.COPY);
+        StoredObject wanted = version();
+        if (download != null && download.has(wanted)) {
+            FileSaving.save(download.path(), target, way == FileSaving.Way.MOVE ? way : FileSaving.Way.COPY);
             return;
         }
-        Path file = newDownload("file");
+        ObjectDownload own = ObjectDownload.of(wanted, "file");
         try {
-            FileSaving.save(file, target, FileSaving.Way.MOVE);
+            FileSaving.save(own.path(), target, FileSaving.Way.MOVE);
         } finally {
-            deleteDownload(file);
+            own.delete();
         }
     }
 
@@ -152,10 +142,7 @@ public final class ObjectFile implements FilePlace {
     public synchronized void delete() {
         isDeleted = true;
         deleting.run();
-        if (download != null) {
-            deleteDownload(download);
-            download = null;
-        }
+        deleteDownload();
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /// Moves the content of objects through this process, with the [PatientStore].
 public final class ObjectTransfers {
     /// Each is in the heap. Stores take no smaller parts than 5 MiB.
-    private static final int PART_BYTES = Thresholds.of(16 << 20, 5 << 20);
+    private static final int PART_BYTES = Thresholds.of(16 << 20, 9 << 20);
 
     private ObjectTransfers() {}
 

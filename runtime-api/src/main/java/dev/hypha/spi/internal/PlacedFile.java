@@ -83,11 +83,19 @@ public final class PlacedFile implements FileContent {
 
     @Override
     public Path path() {
-        return place.path();
+        return place().path();
     }
 
     public FilePlace place() {
-        return place;
+        FilePlace known = place;
+        return known instanceof ObjectFile object
+                ? object.editedDownload().<FilePlace>map(FilePlace.OnDisk::new).orElse(known)
+                : known;
+    }
+
+    /// Does not block.
+    boolean isOnDisk() {
+        return place instanceof FilePlace.OnDisk;
     }
 
     /// Keeps it in its place for a call that has it as an argument.
@@ -122,14 +130,17 @@ public final class PlacedFile implements FileContent {
 
     @Override
     public void saveAs(Path target) throws IOException {
-        save(new FilePlace.OnDisk(target), now -> place.saveAs(target, now));
+        FileLocations.warnIfMeantForBucket(target);
+        save(new FilePlace.OnDisk(target), now -> place().saveAs(target, now));
     }
 
     /// A finished batch that runs again finds most of its outputs in place.
     void saveAs(ObjectPath target) throws IOException {
+        FileLocations.checkBucket(target);
         save(new ObjectFile(target), now -> {
-            if (!(now == FileSaving.Way.LINK && place instanceof ObjectFile kept && kept.isAlsoAt(target))) {
-                place.saveAs(target);
+            FilePlace source = place();
+            if (!(now == FileSaving.Way.LINK && source instanceof ObjectFile kept && kept.isAlsoAt(target))) {
+                source.saveAs(target);
             }
         });
     }
@@ -166,7 +177,9 @@ public final class PlacedFile implements FileContent {
         }
         saveAs(target);
         way = FileSaving.Way.LINK;
-        return ((ObjectFile) place).version();
+        StoredObject kept = new ObjectFile(target).version();
+        place = new ObjectFile(kept);
+        return kept;
     }
 
     @Override

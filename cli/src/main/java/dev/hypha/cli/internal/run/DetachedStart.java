@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Hands a program that is ready to run over to a detached run, here or on the host of `--on`.
 record DetachedStart(RunPlace place, DetachOptions options, RunCache cache, Messages messages) {
@@ -58,8 +59,17 @@ record DetachedStart(RunPlace place, DetachOptions options, RunCache cache, Mess
                         program.mainClass(),
                         program.seesDurable()),
                 javaOptions,
-                List.copyOf(workers.variables().keySet()),
+                Stream.concat(workers.variables().keySet().stream(), isHere ? storeVariables() : Stream.empty())
+                        .distinct()
+                        .toList(),
                 options.headJob());
+    }
+
+    /// A repeat from a shell without them would ask another store.
+    private static Stream<String> storeVariables() {
+        return System.getenv().keySet().stream()
+                .filter(name -> name.startsWith("HYPHA_S3_"))
+                .sorted();
     }
 
     private static List<Launch.Jar> hyphaHere() {
@@ -71,8 +81,8 @@ record DetachedStart(RunPlace place, DetachOptions options, RunCache cache, Mess
     }
 
     private List<Launch.Jar> hyphaForHost(Program program, List<String> words) throws IOException {
-        boolean usesBuckets = words.stream().anyMatch(word -> word.matches("(?is).*(s3://|HYPHA_S3_).*"));
-        return CommandJars.with(program, usesBuckets, cache).entrySet().stream()
+        boolean namesBuckets = words.stream().anyMatch(word -> word.matches("(?is).*(s3://|HYPHA_S3_).*"));
+        return CommandJars.with(program, namesBuckets, cache).entrySet().stream()
                 .map(each -> new Launch.Jar(each.getKey().toString(), Optional.of(each.getValue())))
                 .toList();
     }

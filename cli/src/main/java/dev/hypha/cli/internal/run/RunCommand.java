@@ -149,6 +149,9 @@ final class RunCommand extends Subcommand {
             throw wrong(
                     "-o json needs --detach, as standard output is the program's; --report lists the calls as JSON");
         }
+        if (ownWorkers != null && ownWorkers.hasCommonBucket() && SmallArchive.isInUse()) {
+            throw wrong(SmallArchive.lacks("buckets"));
+        }
         if (console || cluster != null) {
             String part = console ? "--console" : "runs on a running cluster";
             if (place.host().isPresent()) {

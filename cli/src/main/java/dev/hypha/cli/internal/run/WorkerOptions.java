@@ -17,6 +17,7 @@ import dev.hypha.cli.internal.run.workers.WorkerTraits;
 import dev.hypha.cli.internal.run.workers.Workers;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.Durations;
+import dev.hypha.spi.internal.ObjectPath;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,6 +121,10 @@ final class WorkerOptions {
             names = "--dry-run",
             description = "Start none; list what is remembered, would run, and would be asked for.")
     private boolean isDryRun;
+
+    boolean hasCommonBucket() {
+        return commonPlaces.stream().anyMatch(ObjectPath::is);
+    }
 
     /// @throws IllegalArgumentException if a variable has no value
     RunDescription.ForWorkers describe(Map<String, String> environment) {

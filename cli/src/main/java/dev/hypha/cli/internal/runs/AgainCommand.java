@@ -37,8 +37,9 @@ final class AgainCommand extends RunsCommand {
             variables.put(
                     each,
                     Optional.ofNullable(surroundings().environment().get(each))
-                            .orElseThrow(() -> wrong(name + " has --env " + each + ", whose value is not stored; write "
-                                    + each + "=VALUE " + place.command("again", name))));
+                            .orElseThrow(() ->
+                                    wrong(name + " has the variable " + each + ", whose value is not stored; write "
+                                            + each + "=VALUE " + place.command("again", name))));
         }
         Follower follower = new Follower(runs, place, messages);
         Follower.Start start = () -> runs.again(name, variables);

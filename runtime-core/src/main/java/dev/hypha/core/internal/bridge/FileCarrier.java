@@ -36,6 +36,9 @@ public interface FileCarrier {
     /// The path by which other nodes find a file that lies in a common folder. Blocks.
     Optional<Path> commonNameOf(Path file);
 
+    /// Deletes the unsaved results in a bucket, for a JVM that ends without closing its node. Blocks.
+    void deleteObjects();
+
     /// A connection, or the way from a node to itself.
     interface Wire {
         NodeId peer();

@@ -4,15 +4,20 @@ import dev.hypha.DataFile;
 import dev.hypha.spi.internal.DataFiles;
 import dev.hypha.spi.internal.FileSnapshot;
 import dev.hypha.spi.internal.ObjectFile;
+import dev.hypha.spi.internal.StoredObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Writes the files in one call's arguments as all that its function can see of them: their names and their content.
 final class ArgumentFiles implements DataFiles.Form {
     private final FileDigests digests;
-    private final List<FileSnapshot> hashed = new ArrayList<>();
+
+    /// Whether each file is still the one that was hashed.
+    private final List<BooleanSupplier> checks = new ArrayList<>();
+
     private boolean hasUnreadable;
 
     ArgumentFiles(FileDigests digests) {
@@ -23,10 +28,12 @@ final class ArgumentFiles implements DataFiles.Form {
     public String write(DataFile file) {
         try {
             if (DataFiles.placedOf(file).place() instanceof ObjectFile object) {
-                return FileDigests.of(object.version()) + " " + file.name();
+                StoredObject version = object.version();
+                checks.add(() -> object.wasLast(version));
+                return FileDigests.of(version) + " " + file.name();
             }
             FileSnapshot snapshot = FileSnapshot.of(file.path());
-            hashed.add(snapshot);
+            checks.add(() -> snapshot.changedFile().isEmpty());
             return digests.of(snapshot) + " " + file.name();
         } catch (IOException e) {
             hasUnreadable = true;
@@ -44,6 +51,6 @@ final class ArgumentFiles implements DataFiles.Form {
     }
 
     boolean hasChanged() {
-        return hashed.stream().anyMatch(each -> each.changedFile().isPresent());
+        return !checks.stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 }

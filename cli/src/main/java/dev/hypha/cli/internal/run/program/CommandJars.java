@@ -30,7 +30,11 @@ public final class CommandJars {
     }
 
     /// The same, with those that a program names.
-    public static Map<Path, String> with(Program program, boolean usesBuckets, RunCache cache) throws IOException {
+    ///
+    /// @param namesBuckets whether its command line does
+    public static Map<Path, String> with(Program program, boolean namesBuckets, RunCache cache) throws IOException {
+        boolean usesBuckets =
+                namesBuckets || JarClasses.hasText(cache.asJar(program.jars().getFirst()), "s3://");
         return choose(WorkerJars.entriesOf(program, usesBuckets ? BUCKET_CLASSES : List.of(), cache), cache);
     }
 

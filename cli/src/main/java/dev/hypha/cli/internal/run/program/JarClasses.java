@@ -61,6 +61,19 @@ final class JarClasses {
         return used;
     }
 
+    /// Whether a text in its code has a part.
+    static boolean hasText(Path jar, String part) throws IOException {
+        AtomicBoolean isFound = new AtomicBoolean();
+        forEach(jar, type -> {
+            for (var constant : type.constantPool()) {
+                if (constant instanceof Utf8Entry text && text.stringValue().contains(part)) {
+                    isFound.set(true);
+                }
+            }
+        });
+        return isFound.get();
+    }
+
     /// Whether the jar has more than what the compiler and Hypha's processor write.
     static boolean hasResources(Path jar) throws IOException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {

@@ -1,6 +1,5 @@
 package dev.hypha.cli.internal.run.worker;
 
-import dev.hypha.cli.internal.support.SmallArchive;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.spi.internal.FileLocations;
 import dev.hypha.spi.internal.ObjectPath;
@@ -22,8 +21,6 @@ public record CommonOptions(List<Path> folders, Optional<String> bucket) {
         if (buckets.size() > 1) {
             throw new IllegalArgumentException("--common takes one prefix of a bucket, for the results; the objects of"
                     + " arguments may lie in any bucket of that store");
-        } else if (!buckets.isEmpty() && SmallArchive.isInUse()) {
-            throw new IllegalArgumentException(SmallArchive.lacks("buckets"));
         }
         return new CommonOptions(
                 places.stream()

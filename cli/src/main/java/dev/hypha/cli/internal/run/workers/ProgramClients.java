@@ -5,6 +5,7 @@ import dev.hypha.NodeInfo;
 import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.RuntimeListener;
@@ -140,6 +141,19 @@ final class ProgramClients {
         return open.stream()
                 .mapToInt(client -> NodeBridge.of(client).callsWithoutWorker())
                 .sum();
+    }
+
+    /// For a program that ends with open clients. Nothing else might ever delete their results, which cost money.
+    void deleteObjects() {
+        for (ClusterRuntime each : plan.common().bucket().isPresent() ? open : List.<ClusterRuntime>of()) {
+            try {
+                NodeBridge.of(each)
+                        .service(FileCarrier.SERVICE, FileCarrier.class)
+                        .deleteObjects();
+            } catch (IllegalStateException e) {
+                // The program is closing this client.
+            }
+        }
     }
 
     /// Ends the wait of a worker's calls. Other workers find its port closed, or its successor.

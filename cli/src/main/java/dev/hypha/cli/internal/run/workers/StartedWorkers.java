@@ -304,5 +304,6 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
             supervisors.forEach(each -> threads.execute(() -> each.end(hasReturned)));
         }
         group.scheduler().close();
+        clients.deleteObjects();
     }
 }

@@ -56,6 +56,11 @@ public final class FileService implements NodeService, FileCarrier {
     }
 
     @Override
+    public void deleteObjects() {
+        objects.close();
+    }
+
+    @Override
     public void leave() {}
 
     @Override

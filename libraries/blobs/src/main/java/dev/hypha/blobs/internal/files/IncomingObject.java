@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A file of a result that a callee writes to its caller's bucket. Thread safe, and only [#abandon] does not block.
 final class IncomingObject {
     /// A broken request repeats only its part. Stores take no smaller parts than 5 MiB.
-    private static final int PART_BYTES = Thresholds.of(64 << 20, 5 << 20);
+    private static final int PART_BYTES = Thresholds.of(64 << 20, 9 << 20);
 
     final FileMessage.Upload first;
     final long partBytes;
