@@ -68,12 +68,16 @@ final class Machines implements AutoCloseable {
 
     /// The words before a command that runs on the user's machine.
     List<String> onUsersMachine() {
+        return on("user");
+    }
+
+    private List<String> on(String machine) {
         return List.of(
                 "nsenter",
-                "--net=" + networkFile("user"),
+                "--net=" + networkFile(machine),
                 SCRIPTS.resolve("as-machine.sh").toString(),
                 folder.toString(),
-                "user");
+                machine);
     }
 
     private Path networkFile(String machine) {
@@ -87,6 +91,26 @@ final class Machines implements AutoCloseable {
 
     void restoreUsersLink() throws InterruptedException {
         changeRules("flush chain ip router user_link");
+    }
+
+    /// Limits both directions of the user's link.
+    ///
+    /// @param rate such as `10mbit`
+    void throttleUsersLink(String rate) throws InterruptedException {
+        String limit = "/usr/sbin/tc qdisc add dev %s root tbf rate " + rate + " burst 32kb latency 200ms";
+        Programs.run("nsenter", "--net=" + router.resolve("ns/net"), "sh", "-c", limit.formatted("user"));
+        Programs.run("nsenter", "--net=" + networkFile("user"), "sh", "-c", limit.formatted("eth0"));
+    }
+
+    /// Lets all machines reach a port of the gate's loopback at the name `gate`.
+    void exposeOnGate(int port) throws InterruptedException {
+        addRule("allowed oifname gate tcp dport " + port + " accept");
+        runOnGate("sh", "-c", "echo 1 >/proc/sys/net/ipv4/conf/all/route_localnet");
+        runOnGate("/usr/sbin/nft", """
+                add table ip gate
+                add chain ip gate incoming { type nat hook prerouting priority -100; }
+                add rule ip gate incoming tcp dport %d dnat to 127.0.0.1
+                """.formatted(port));
     }
 
     /// Drops all packets from one host to another.
@@ -122,8 +146,12 @@ final class Machines implements AutoCloseable {
 
     /// Runs a command in the network of the jump host or controller, which no test cuts off.
     String runOnGate(Object... words) throws InterruptedException {
-        return Programs.run(RunFixture.join(
-                words, "nsenter", "--net=" + networkFile("gate"), SCRIPTS.resolve("as-machine.sh"), folder, "gate"));
+        return Programs.run(RunFixture.join(words, onGate().toArray()));
+    }
+
+    /// The words before such a command.
+    List<String> onGate() {
+        return on("gate");
     }
 
     /// The commands that run on the hosts, except the servers' own.
