@@ -122,9 +122,19 @@ class BenchmarksTest {
                         "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider")
                 .options(options)
                 .start()) {
-            assertEquals(0, jvm.awaitExit(), jvm::output);
+            assertEquals(0, exitOf(jvm), jvm::output);
             assertTrue(jvm.output().contains(printed), jvm::output);
             return jvm.output();
+        }
+    }
+
+    /// After a timeout, the output shows how far it has come.
+    private static int exitOf(ChildJvm jvm) throws InterruptedException {
+        try {
+            return jvm.awaitExit();
+        } catch (InterruptedException e) {
+            System.out.println(jvm.output());
+            throw e;
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hypha.bench.coordination;
 
+import dev.hypha.NodeInfo;
 import dev.hypha.Placement;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.bench.support.InTurns;
@@ -16,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /// Compares coordination with bare Ratis, etcd and one-way calls. Hypha and Ratis each have three servers and a
 /// client in this JVM, connected over loopback, with their logs in the temporary folder.
@@ -71,17 +74,37 @@ public final class CoordinationSpeed {
         EventBus bus = Coordination.of(client).events();
         Placement there = Placement.onNode(receiver.self().id());
         try (Subscription _ = Coordination.of(receiver).events().subscribe(topic, CoordinationSpeed::arrive)) {
+            // An event reaches only the nodes to which its publisher is connected already.
+            await(
+                    "the client's connections",
+                    () -> client.nodes().stream()
+                            .anyMatch(node ->
+                                    node.id().equals(receiver.self().id()) && node.state() == NodeInfo.State.ACTIVE));
             InTurns.compare(
                     "event / one-way call",
                     1,
                     () -> {
                         bus.publish(topic, VALUE);
-                        ARRIVED.acquire();
+                        awaitArrival();
                     },
                     () -> {
                         client.detach(CoordinationSpeedCalls.arrive(VALUE).on(there));
-                        ARRIVED.acquire();
+                        awaitArrival();
                     });
+        }
+    }
+
+    private static void awaitArrival() throws InterruptedException {
+        if (!ARRIVED.tryAcquire(MINUTE.toSeconds(), TimeUnit.SECONDS)) {
+            throw new IllegalStateException("an event or a one-way call has not arrived within a minute");
+        }
+    }
+
+    private static void await(String what, Callable<Boolean> isThere) throws Exception {
+        for (long begun = System.nanoTime(); !isThere.call(); Thread.sleep(100)) {
+            if (System.nanoTime() - begun > MINUTE.toNanos()) {
+                throw new IllegalStateException("waited a minute for " + what);
+            }
         }
     }
 
@@ -130,7 +153,7 @@ public final class CoordinationSpeed {
         }
     }
 
-    private void failover(Coordination coordination) throws InterruptedException {
+    private void failover(Coordination coordination) throws Exception {
         List<Long> millis = new ArrayList<>();
         for (int round = 0; round < Size.of(5, 1); round++) {
             String leader = coordination.topology().leader().orElseThrow().name();
@@ -141,9 +164,9 @@ public final class CoordinationSpeed {
             millis.add((System.nanoTime() - begun) / 1_000_000);
             killing.join();
             nodes.startAll();
-            while (!coordination.check().consistent()) {
-                Thread.sleep(100);
-            }
+            await(
+                    "equal replicas after the return of " + leader,
+                    () -> coordination.check().consistent());
         }
         System.out.println("first write after a killed leader, in ms (election timeout 1000): " + millis);
     }
