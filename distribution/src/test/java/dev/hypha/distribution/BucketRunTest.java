@@ -85,7 +85,7 @@ class BucketRunTest extends RunFixture {
     @Tag("long")
     void aHostGetsTheJarsForBuckets() throws Exception {
         makeInputs(3);
-        usedHost("login", "");
+        host("login", "");
         Object[] words =
                 variables.keySet().stream().map(name -> "--env=" + name).toArray();
 

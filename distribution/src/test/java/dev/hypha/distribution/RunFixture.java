@@ -75,6 +75,7 @@ abstract class RunFixture {
     }
 
     /// A host for a test that is not about a first start. It keeps the jars and classes that earlier ones have got.
+    /// Not for `--on`, which leaves further files in the cache of a host.
     SshServer usedHost(String name, String login) throws Exception {
         SshServer server = host(name, login);
         server.shareCache();

@@ -20,7 +20,7 @@ class RunOnHostTest extends DetachedFixture {
 
     @Test
     void theRunGoesOnWithoutTheConnectionAndEachLineComesOnce() throws Exception {
-        SshServer login = usedHost("login", "");
+        SshServer login = host("login", "");
         variables.put("TZ", "Asia/Tokyo");
         variables.put("TOKEN", "a 'b'\n$c");
         ChildJvm run = night(3, "--workers=1", "--env", "TOKEN");
@@ -43,7 +43,7 @@ class RunOnHostTest extends DetachedFixture {
     @Test
     @Tag("long")
     void ctrlCStopsARunAndAClosedTerminalDoesNot() throws Exception {
-        SshServer login = usedHost("login", "");
+        SshServer login = host("login", "");
         ChildJvm first = night(0, "--workers=1");
         first.await(HALF);
         Files.createDirectory(login.home.resolve("second"));
@@ -67,7 +67,7 @@ class RunOnHostTest extends DetachedFixture {
     @Test
     @Tag("long")
     void aPathOfThisMachineGetsAHint() throws Exception {
-        SshServer login = usedHost("login", "");
+        SshServer login = host("login", "");
         Files.createDirectory(folder.resolve("photos"));
 
         ChildJvm run = run(join(new Object[] {HostsFixture.THUMBNAILS, "photos", "small"}, place()));
