@@ -115,7 +115,7 @@ final class KeptWorker extends WorkerProcess {
 
     @Override
     boolean isTunnelled() {
-        return route.filter(it -> !it.wasDirect()).isPresent();
+        return route.filter(RouteFromProgram::isTunnelled).isPresent();
     }
 
     /// Reads one carrier after the other, and returns why the worker has ended.

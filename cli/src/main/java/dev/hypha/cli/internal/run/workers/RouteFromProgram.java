@@ -22,6 +22,7 @@ final class RouteFromProgram implements Route {
     private final Duration patience;
     private final TunnelEntrance tunnel;
     private volatile boolean wasDirect;
+    private volatile boolean hasTriedTunnel;
     private volatile boolean wasSilent;
     private volatile boolean hasStranger;
 
@@ -46,6 +47,7 @@ final class RouteFromProgram implements Route {
                 hasStranger = !wasDirect && !mayBeBusy;
             }
         }
+        hasTriedTunnel = true;
         return dialler.connect(tunnel.endpoint());
     }
 
@@ -58,8 +60,9 @@ final class RouteFromProgram implements Route {
         }
     }
 
-    boolean wasDirect() {
-        return wasDirect;
+    /// The client may use a direct connection a moment before this object knows of it.
+    boolean isTunnelled() {
+        return hasTriedTunnel && !wasDirect;
     }
 
     /// The proof of the worker's end on a host that takes no logins. A firewall may refuse too, so the port must have
