@@ -65,6 +65,10 @@ final class Journal implements MixHost {
     }
 
     Circumstances around(CallHistory call, Map<String, CallHistory> calls) {
-        return new Circumstances(incidents.touching(call, calls.values()), killed, Log.warnings());
+        Set<Trouble> troubles = incidents.touching(call, calls.values());
+        if (Log.warnings().stream().anyMatch(each -> each.contains("HYP-PLACE-003"))) {
+            troubles.add(Trouble.AVOIDED_NODE);
+        }
+        return new Circumstances(troubles, killed, Log.warnings());
     }
 }
