@@ -146,12 +146,12 @@ final class Machines implements AutoCloseable {
 
     /// Runs a command in the network of the jump host or controller, which no test cuts off.
     String runOnGate(Object... words) throws InterruptedException {
-        return Programs.run(RunFixture.join(words, onGate().toArray()));
+        return Programs.run(RunFixture.join(words, on("gate").toArray()));
     }
 
-    /// The words before such a command.
-    List<String> onGate() {
-        return on("gate");
+    /// The words before a command that has the gate's network, but this machine's files.
+    List<String> inGatesNetwork() {
+        return List.of("nsenter", "--net=" + networkFile("gate"));
     }
 
     /// The commands that run on the hosts, except the servers' own.

@@ -77,7 +77,7 @@ class RunSpeedTest extends RunFixture {
     @Test
     void behindAThinUplinkABatchInACommonPlaceTakesLittleMoreThanItsCalls() throws Exception {
         Machines machines = closeAtEnd(Machines.behindJumpHost(folder, 2));
-        BucketServer store = closeAtEnd(new BucketServer(folder.resolve("store"), machines.onGate()));
+        BucketServer store = closeAtEnd(new BucketServer(folder.resolve("store"), machines.inGatesNetwork()));
         machines.exposeOnGate(store.port);
         variables.putAll(store.variables("gate"));
         prefix.addAll(machines.onUsersMachine());
