@@ -41,6 +41,12 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>testkit</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>testkit-cluster</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

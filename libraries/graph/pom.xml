@@ -67,12 +67,17 @@
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>
-    <!-- For its tables, which only programs with SQL load. -->
+    <!-- For its tables and queries, which only programs with SQL load. -->
     <dependency>
       <groupId>dev.hypha</groupId>
       <artifactId>sql</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jgrapht</groupId>
+      <artifactId>jgrapht-core</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -26,14 +26,14 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>3.9.16</version>
+      <version>3.10.3</version>
       <scope>provided</scope>
     </dependency>
     <!-- Maven has these two as well. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
-      <version>9.9.1</version>
+      <version>9.11.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

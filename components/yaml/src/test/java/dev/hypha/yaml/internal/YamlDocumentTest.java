@@ -129,6 +129,12 @@ class YamlDocumentTest {
     }
 
     @Test
+    void aBlockEndsWithALineBreakOnlyIfTheFileDoes() {
+        assertEquals("{a=text}", read("a: |\n  text"));
+        assertEquals("{a=text\n}", read("a: |\n  text\n"));
+    }
+
+    @Test
     void commentsOfOtherLanguagesAreNamed() {
         assertRefused("// ranks\n{\n\t\t\"a\": \"http://b\"\n}", "line 1 ", "//", "with #");
         assertRefused("// ranks\n{\"a\":1}", "line 1 ", "//");
