@@ -1,5 +1,6 @@
 package dev.hypha;
 
+import dev.hypha.spi.internal.progress.CountedScope;
 import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -79,6 +80,9 @@ public final class ProgressLine implements AutoCloseable {
     /// @return the line, to be closed
     public static ProgressLine of(JoinScope<?> scope, long total) {
         checkTotal(total);
+        if (scope instanceof CountedScope counted) {
+            counted.expect(total);
+        }
         return begin(() -> ProgressText.of(scope, total), System.out, System.err);
     }
 

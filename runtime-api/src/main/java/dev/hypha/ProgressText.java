@@ -1,6 +1,7 @@
 package dev.hypha;
 
 import dev.hypha.spi.InputNames;
+import dev.hypha.spi.internal.progress.ProgressFigures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,17 +10,13 @@ import java.util.stream.Collectors;
 
 /// The content of a [ProgressLine].
 ///
-/// @param done units of work that have ended, including failed ones
-/// @param total units in all, 0 if not known
-/// @param failed units of work that failed
 /// @param underWay a short text about the current work, or empty
-/// @param remembered units of work that an earlier run has done, which say nothing about the speed
-record ProgressText(long done, long total, long failed, String underWay, long remembered) {
+record ProgressText(ProgressFigures figures, String underWay) {
     private static final int BAR = 20;
     private static final int CALLS_NAMED_MAX = 3;
 
     ProgressText(long done, long total, long failed, String underWay) {
-        this(done, total, failed, underWay, 0);
+        this(new ProgressFigures(done, total, failed, 0), underWay);
     }
 
     /// The content for the current state of a scope.
@@ -34,11 +31,8 @@ record ProgressText(long done, long total, long failed, String underWay, long re
                 running.stream().limit(CALLS_NAMED_MAX).map(ProgressText::call).collect(Collectors.joining(", "));
         int more = running.size() - CALLS_NAMED_MAX;
         return new ProgressText(
-                counts.succeeded() + counts.failed(),
-                state.total(),
-                counts.failed(),
-                more > 0 ? calls + " and " + more + " more" : calls,
-                state.remembered());
+                ProgressFigures.ofCalls(counts.succeeded(), counts.failed(), state.total(), state.remembered()),
+                more > 0 ? calls + " and " + more + " more" : calls);
     }
 
     private static String call(JoinHandle<?> handle) {
@@ -59,26 +53,25 @@ record ProgressText(long done, long total, long failed, String underWay, long re
     ///
     /// @param elapsed since the work began
     String line(Duration elapsed) {
+        long done = figures.done();
+        long total = figures.total();
         List<String> parts = new ArrayList<>();
         parts.add(total == 0 ? number(done) : number(done) + " of " + number(total));
-        if (failed > 0) {
-            parts.add(number(failed) + " failed");
+        if (figures.failed() > 0) {
+            parts.add(number(figures.failed()) + " failed");
         }
-        if (remembered > 0) {
-            parts.add(number(remembered) + " remembered");
+        if (figures.remembered() > 0) {
+            parts.add(number(figures.remembered()) + " remembered");
         }
-        double perSecond = (done - remembered) / Math.max(elapsed.toNanos() / 1e9, 1e-3);
-        if (done > remembered && (total == 0 || done < total)) {
-            parts.add(rate(perSecond));
+        if (total == 0 || done < total) {
+            figures.perSecond(elapsed).ifPresent(speed -> parts.add(rate(speed)));
         }
-        if (done > remembered && done < total) {
-            parts.add(time(Math.round((total - done) / perSecond)) + " left");
-        }
-        String line = (total == 0 ? "" : bar()) + String.join(", ", parts);
+        figures.left(elapsed).ifPresent(left -> parts.add(time(left.toSeconds()) + " left"));
+        String line = (total == 0 ? "" : bar(done, total)) + String.join(", ", parts);
         return underWay.isEmpty() ? line : line + ": " + underWay;
     }
 
-    private String bar() {
+    private static String bar(long done, long total) {
         int filled = (int) (BAR * Math.min(done, total) / total);
         return "[" + "=".repeat(filled) + " ".repeat(BAR - filled) + "] " + percent(done, total) + " % ";
     }

@@ -8,6 +8,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ final class ThrowableState {
                     return field.get(thrown);
                 });
             }
-            return state;
+            return Collections.unmodifiableMap(state);
         } catch (Throwable e) {
             return Map.of(); // the failure itself must be reported, also without memory
         }

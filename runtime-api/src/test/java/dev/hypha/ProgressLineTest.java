@@ -3,6 +3,7 @@ package dev.hypha;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.spi.internal.progress.ProgressFigures;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +91,7 @@ class ProgressLineTest {
     void rememberedResultsAreNoPartOfTheSpeed() {
         assertEquals(
                 "[==========          ] 50 % 1,000 of 2,000, 900 remembered, 10/s, 1 min 40 s left",
-                new ProgressText(1000, 2000, 0, "", 900).line(Duration.ofSeconds(10)));
+                new ProgressText(new ProgressFigures(1000, 2000, 0, 900), "").line(Duration.ofSeconds(10)));
     }
 
     @Test

@@ -322,7 +322,7 @@ public record ClusterConfig(
         readEnvironment(environment, settings, ConfigKeys.all());
         if (settings.get(ConfigKey.LISTEN) == null) {
             if (settings.get(ConfigKey.PEERS) == null && settings.get(ConfigKey.DISCOVERY) == null) {
-                putDefault(settings, ConfigKey.MODE, "local");
+                defaultToLocal(settings);
             } else {
                 putDefault(settings, ConfigKey.CLIENT, "true");
             }
@@ -331,6 +331,11 @@ public record ClusterConfig(
         ClusterConfig config = ConfigReader.read(settings);
         UnknownVariables.warn(environment, config);
         return config;
+    }
+
+    static void defaultToLocal(Settings settings) {
+        settings.isLocalByDefault = settings.get(ConfigKey.MODE) == null;
+        putDefault(settings, ConfigKey.MODE, "local");
     }
 
     private static void putDefault(Settings settings, ConfigKey key, String value) {

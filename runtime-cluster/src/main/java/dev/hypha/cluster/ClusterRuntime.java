@@ -333,7 +333,9 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
             // This returns immediately, unless the program is already closing the runtime. The JVM must
             // not end before that is done.
             var unusedReport = left.completeOnTimeout(
-                            DrainReport.nothing(node.id()), drainTimeout.toNanos(), TimeUnit.NANOSECONDS)
+                            DrainReport.nothing(node.id()),
+                            TimeUnit.NANOSECONDS.convert(drainTimeout.multipliedBy(2)),
+                            TimeUnit.NANOSECONDS)
                     .join();
         });
         hook = closing;

@@ -1,10 +1,12 @@
 package dev.hypha.cluster;
 
+import dev.hypha.ContextPropagator;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.codec.ForyCodec;
 import dev.hypha.core.NodeOptions;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.discovery.Discovery;
 import dev.hypha.discovery.DiscoverySpec;
 import dev.hypha.membership.MembershipOptions;
@@ -252,6 +254,15 @@ public final class ClusterRuntimeBuilder {
     /// @return this
     public <T> ClusterRuntimeBuilder bind(Class<T> type, T object) {
         settings.bindings.put(type, type.cast(Objects.requireNonNull(object, "object")));
+        return this;
+    }
+
+    /// Lets a value of the caller's thread, such as a tenant, travel with calls.
+    ///
+    /// @param propagator one that all nodes have
+    /// @return this
+    public ClusterRuntimeBuilder propagating(ContextPropagator propagator) {
+        Propagators.addTo(settings.bindings, propagator);
         return this;
     }
 

@@ -8,6 +8,7 @@ import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.ForyCodec;
 import dev.hypha.core.NodeOptions;
 import dev.hypha.core.NodeSetups;
+import dev.hypha.core.internal.bridge.CoordinationPlaces;
 import dev.hypha.discovery.Discovery;
 import dev.hypha.membership.MembershipOptions;
 import dev.hypha.security.PlaintextSecurity;
@@ -191,6 +192,7 @@ final class ClusterSettings {
             clearCoordination();
         }
         services.putAll(configured);
+        services.remove(CoordinationPlaces.WITHOUT_NETWORK); // the program gives it one
         connectTimeout(network.connectTimeout());
         options = config.options();
     }

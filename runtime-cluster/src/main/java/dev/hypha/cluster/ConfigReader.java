@@ -13,6 +13,7 @@ import dev.hypha.cluster.ClusterConfig.Network;
 import dev.hypha.cluster.ClusterConfig.Observing;
 import dev.hypha.cluster.Settings.Setting;
 import dev.hypha.core.NodeOptions;
+import dev.hypha.core.internal.bridge.CoordinationPlaces;
 import dev.hypha.discovery.DiscoverySpec;
 import dev.hypha.discovery.DiscoverySpecException;
 import dev.hypha.local.LocalTransport;
@@ -207,6 +208,9 @@ final class ConfigReader {
             said.put(ConfigKey.QUORUM_MEMBERS.text(), String.join(",", members));
         }
         said.putAll(CoordinationReader.read(settings));
+        if (settings.isLocalByDefault && CoordinationPlaces.isReplicated(said)) {
+            said.put(CoordinationPlaces.WITHOUT_NETWORK, value(ConfigKey.CLUSTER, "a name", text -> text));
+        }
         said.putAll(SectionReader.readAll(settings));
         return new Observing(said);
     }

@@ -49,6 +49,15 @@ public final class ConfigValues {
         return this;
     }
 
+    /// Selects the mode `local` unless a value sets another. Unlike with `mode: local`, coordination then uses the
+    /// store that the values name.
+    ///
+    /// @return this
+    public ConfigValues localByDefault() {
+        ClusterConfig.defaultToLocal(settings);
+        return this;
+    }
+
     /// Checks and converts the values.
     ///
     /// @param otherVariables the environment variables that gave no value; the log warns about those that look like

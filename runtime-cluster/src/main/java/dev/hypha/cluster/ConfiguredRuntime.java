@@ -81,32 +81,31 @@ public final class ConfiguredRuntime implements RuntimeProvider {
             });
         }
         change.accept(builder);
+        LocalSections.warnOfUnused(config);
         Libraries.prepare(config.observation().forServices());
         return withLibraries(builder.start(), config);
     }
 
-    /// Passes the sections of libraries to all nodes, and starts their services on the first. Coordination stays in
-    /// memory.
+    /// Passes the sections of libraries to all nodes, and starts their services on the first. Coordination starts on
+    /// first use, because a program need not have its jar.
     private static LocalRuntime withLibraries(LocalRuntime runtime, ClusterConfig config) {
         Map<String, String> settings = new HashMap<>(config.observation().forServices());
         settings.keySet().removeIf(key -> key.startsWith(CoordinationReader.PREFIX));
-        if (!settings.isEmpty()) {
-            // not `configured()`, which would also start coordination, whose jar a library need not have
-            List<String> sections = settings.keySet().stream()
-                    .map(key -> key.substring(0, key.indexOf('.')))
-                    .distinct()
-                    .sorted()
-                    .toList();
-            settings.putAll(runtime.services().environment().settings());
-            try {
-                for (NodeInfo node : runtime.nodes()) {
-                    NodeServices.of(runtime.node(node.id())).configure(NodeServices.Environment.local(settings));
-                }
-                sections.forEach(name -> runtime.services().get(name).ready(runtime));
-            } catch (RuntimeException e) {
-                runtime.close();
-                throw e;
+        List<String> sections = settings.keySet().stream()
+                .map(key -> key.substring(0, key.indexOf('.')))
+                .distinct()
+                .sorted()
+                .toList();
+        try {
+            settings.putAll(LocalSections.coordination(
+                    config, runtime.services().environment().settings()));
+            for (NodeInfo node : runtime.nodes()) {
+                NodeServices.of(runtime.node(node.id())).configure(NodeServices.Environment.local(settings));
             }
+            sections.forEach(name -> runtime.services().get(name).ready(runtime));
+        } catch (RuntimeException e) {
+            runtime.close();
+            throw e;
         }
         return runtime;
     }

@@ -16,6 +16,7 @@ import static dev.hypha.cluster.ConfigKey.COORDINATION_REPLICAS;
 import static dev.hypha.cluster.ConfigKey.COORDINATION_SNAPSHOT_BYTES;
 
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.CoordinationPlaces;
 import dev.hypha.spi.internal.EngineLibrary;
 import dev.hypha.transport.Endpoint;
 import java.time.Duration;
@@ -51,6 +52,9 @@ final class CoordinationReader {
 
     /// Reads values whose keys have no prefix, and throws if they have problems.
     static Map<String, String> read(Map<String, String> typed) {
+        if (typed.equals(Map.of("algorithm", CoordinationPlaces.IN_PROGRAM))) { // only `hypha run` may say so
+            return Map.of(CoordinationPlaces.ALGORITHM, CoordinationPlaces.IN_PROGRAM);
+        }
         Settings settings = new Settings();
         typed.forEach(
                 (key, value) -> settings.put(PREFIX + key, List.of(Typed.clean(value)), "'" + PREFIX + key + "'"));

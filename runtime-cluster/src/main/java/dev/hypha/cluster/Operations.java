@@ -10,8 +10,11 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.Avoidance;
 import dev.hypha.core.ConnectionInfo;
 import dev.hypha.core.EndedQuery;
+import dev.hypha.core.EndedTask;
 import dev.hypha.core.EndedTasks;
+import dev.hypha.core.FailedCalls;
 import dev.hypha.core.FanOut;
+import dev.hypha.core.FunctionActivity;
 import dev.hypha.core.FunctionInfo;
 import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.FunctionWaits;
@@ -297,6 +300,30 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.past", idempotent = true)
     Optional<TaskPast> past(TaskId id) {
         return started().inspection().past(id);
+    }
+
+    /// Returns calls that the node has spawned, and that have failed for good.
+    @DistributedFunction(name = "dev.hypha.cluster.failed-calls", idempotent = true)
+    FailedCalls failedCalls(EndedQuery query) {
+        return started().inspection().failures().calls(query);
+    }
+
+    /// Returns one of those calls.
+    @DistributedFunction(name = "dev.hypha.cluster.failed-call", idempotent = true)
+    Optional<EndedTask> failedCall(TaskId id) {
+        return started().inspection().failures().call(id);
+    }
+
+    /// Counts those of them that were lost or could not start.
+    @DistributedFunction(name = "dev.hypha.cluster.unseen-failures", idempotent = true)
+    Map<String, FunctionActivity.Ended> unseenFailures() {
+        return started().inspection().failures().unseen();
+    }
+
+    /// Returns the numbers of the latest attempts of some tasks on the node.
+    @DistributedFunction(name = "dev.hypha.cluster.latest-attempts", idempotent = true)
+    Map<TaskId, Integer> latestAttempts(List<TaskId> ids) {
+        return started().inspection().failures().latestAttempts(ids);
     }
 
     /// Drains the node and closes it, because another process has its name.

@@ -412,6 +412,13 @@ public final class Operator {
                 .explainingOlder(NO_HISTORY);
     }
 
+    /// Returns the questions about calls that have failed for good.
+    ///
+    /// @return an object that asks the same nodes, for the same user
+    public FailureOperator failures() {
+        return new FailureOperator(this);
+    }
+
     /// Returns the nodes that run calls, from the view of this node and, if it answers, that of another one.
     ///
     /// @return without those that have left or died
@@ -520,7 +527,7 @@ public final class Operator {
     }
 
     /// Asks all nodes at the same time.
-    private <R> Answers<R> ask(Call<R> question, Collection<NodeId> nodes) throws InterruptedException {
+    <R> Answers<R> ask(Call<R> question, Collection<NodeId> nodes) throws InterruptedException {
         Map<NodeId, JoinHandle<R>> asked = new TreeMap<>();
         for (NodeId each : nodes) {
             asked.put(each, send(question, each));

@@ -19,6 +19,9 @@ final class Settings {
     private final List<String> problems = new ArrayList<>();
     private Map<String, String> variables = System.getenv();
 
+    /// Whether the mode is `local` only because no key names a network.
+    boolean isLocalByDefault;
+
     /// The values that one source has for one key.
     ///
     /// @param values the texts

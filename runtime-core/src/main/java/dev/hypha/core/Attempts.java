@@ -54,7 +54,7 @@ final class Attempts {
         }
         @Nullable
         Failure denied = call instanceof HostedCall<?> hosted
-                ? node.guard().refusal(call.callers(), function, hosted.run())
+                ? node.guard().refusal(call.callers(), function, hosted.storedRun())
                 : node.guard().refusal(call.callers(), function);
         if (denied != null) {
             node.events().callRefused(call.call().function().name(), denied);

@@ -3,12 +3,17 @@ package dev.hypha.core;
 import dev.hypha.DrainReport;
 import dev.hypha.transport.Transport;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// The steps in which a node leaves: it is retired, drains, is cut off from its calls, and is closed. A step is
 /// never undone.
 final class Departure {
+    /// What the holders of locks get if calls have used the timeout up. Deployments leave 20 s after that timeout.
+    private static final Duration SERVICES_MIN = Duration.ofSeconds(10);
+
     private final NodeBase node;
     private final Executions executions;
     private final Dispatcher dispatcher;
@@ -40,20 +45,25 @@ final class Departure {
         return new Drain(node, executions, dispatcher, peers).run(timeout);
     }
 
-    DrainReport leave(Duration timeout) {
+    DrainReport leave(Duration timeout, Duration spent, Runnable beforeServices) {
         if (!begun.compareAndSet(false, true)) {
             return DrainReport.nothing(node.id());
         }
         boolean interrupted = Thread.interrupted();
+        long begunAt = System.nanoTime();
+        Duration left = Collections.max(List.of(Duration.ZERO, timeout.minus(spent)));
         DrainReport report;
         try {
-            report = drain(interrupted ? Duration.ZERO : timeout);
+            report = drain(interrupted ? Duration.ZERO : left);
         } catch (InterruptedException e) {
             interrupted = true;
             report = new Drain(node, executions, dispatcher, peers).cutOff();
         }
         node.status().cutOff();
-        node.services().leave();
+        beforeServices.run();
+        Duration forServices = Collections.max(
+                List.of(left.minusNanos(System.nanoTime() - begunAt), Collections.min(List.of(timeout, SERVICES_MIN))));
+        node.services().leave(interrupted ? Duration.ZERO : forServices);
         farewell.run();
         node.status().closed();
         peers.close();

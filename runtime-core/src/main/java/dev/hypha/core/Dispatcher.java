@@ -25,11 +25,13 @@ final class Dispatcher {
     private final Executions executions;
     private final PendingCalls pending = new PendingCalls();
     private final OpenCalls open = new OpenCalls();
+    private final FailureRecorder failures;
     private final NodeWaits nodeWaits;
     private final Attempts attempts;
 
-    Dispatcher(NodeBase node, Routing routing, Executions executions) {
+    Dispatcher(NodeBase node, Routing routing, Executions executions, FailureRecorder failures) {
         this.node = node;
+        this.failures = failures;
         this.routing = routing;
         this.executions = executions;
         this.nodeWaits = new NodeWaits(node, routing.destinations());
@@ -55,6 +57,10 @@ final class Dispatcher {
 
     CallsWithFiles files() {
         return routing.files();
+    }
+
+    FailureRecorder failures() {
+        return failures;
     }
 
     OpenCalls open() {

@@ -1,7 +1,9 @@
 package dev.hypha.core;
 
 import dev.hypha.spi.OutcomeKind;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Selects ended tasks of a node.
 ///
@@ -27,5 +29,14 @@ public record EndedQuery(String function, String name, List<OutcomeKind> outcome
         return task.function().contains(function)
                 && (outcomes.isEmpty() || outcomes.contains(task.ending().kind()))
                 && TaskSearch.isIn(name, task.name());
+    }
+
+    /// The latest of the tasks that it selects.
+    EndedTasks select(Stream<EndedTask> remembered, long notKept) {
+        List<EndedTask> found = remembered
+                .filter(this::matches)
+                .sorted(Comparator.comparing(task -> task.ending().at(), Comparator.reverseOrder()))
+                .toList();
+        return new EndedTasks(found.stream().limit(limit).toList(), found.size(), notKept);
     }
 }

@@ -30,8 +30,32 @@ public record EndedTask(
     ///
     /// @param at by the clock of the node
     /// @param kind the kind of outcome
-    /// @param failure the code and the message of the failure, cut to 1,000 characters; empty for a success
-    public record Ending(Instant at, OutcomeKind kind, Optional<String> failure) {}
+    /// @param failure the code and the message of the failure, cut to 1,000 characters; empty for a success, and
+    ///     for an attempt that was [suspended][EndedTask#isSuspended]
+    public record Ending(Instant at, OutcomeKind kind, Optional<String> failure) {
+        /// An end at this moment.
+        ///
+        /// @param failure null for a success
+        static Ending of(@Nullable Failure failure) {
+            return new Ending(
+                    Instant.now(),
+                    failure == null ? OutcomeKind.SUCCEEDED : OutcomeKind.of(failure),
+                    Optional.ofNullable(failure)
+                            .map(it -> TaskLog.cut(it.code() + " " + it.message(), MESSAGE_CHARS_MAX)));
+        }
+
+        static Ending suspension() {
+            return new Ending(Instant.now(), OutcomeKind.MOVED, Optional.empty());
+        }
+    }
+
+    /// Whether this is a run of a durable workflow that has left memory, because it waits, is blocked, or continues as
+    /// new. Its kind is `MOVED`, as the workflow goes on in another run.
+    ///
+    /// @return true if its store has the workflow now
+    public boolean isSuspended() {
+        return ending.kind() == OutcomeKind.MOVED && ending.failure().isEmpty();
+    }
 
     /// Whether an outcome points to a problem. Cancelled and moved calls ended on request, so they do not.
     ///
@@ -41,12 +65,8 @@ public record EndedTask(
         return kind != OutcomeKind.SUCCEEDED && kind != OutcomeKind.CANCELLED && kind != OutcomeKind.MOVED;
     }
 
-    static EndedTask of(Execution execution, @Nullable Failure failure) {
+    static EndedTask of(Execution execution, Ending ending) {
         TaskInfo task = TaskInfo.of(execution);
-        Ending ending = new Ending(
-                Instant.now(),
-                failure == null ? OutcomeKind.SUCCEEDED : OutcomeKind.of(failure),
-                Optional.ofNullable(failure).map(it -> TaskLog.cut(it.code() + " " + it.message(), MESSAGE_CHARS_MAX)));
         return new EndedTask(
                 task.id(), task.function(), execution.name(), task.attempt(), task.place(), task.times(), ending);
     }

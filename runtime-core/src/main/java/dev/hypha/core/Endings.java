@@ -36,15 +36,14 @@ final class Endings {
     /// Ends a running call without waiting for its function, which keeps its processor and resources until it returns.
     static void abandon(Execution call, Failure why) {
         if (call.state().end()) {
+            Family members = call.family();
+            members.isAbandoned = true;
             report(call, null, why);
             free(call, CalleeState.ENTRY | CalleeState.SLOT);
-            @Nullable Family members = call.familyOrNull();
-            if (members != null) {
-                Thread.startVirtualThread(() -> {
-                    members.end(); // it may have to wait for room in a connection
-                    members.deleteFiles();
-                });
-            }
+            Thread.startVirtualThread(() -> {
+                members.end(); // it may have to wait for room in a connection
+                members.deleteFiles();
+            });
             call.host.load().abandoned(call);
         }
     }

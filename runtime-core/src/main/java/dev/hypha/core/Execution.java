@@ -11,8 +11,10 @@ import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.bridge.InterruptibleCall;
+import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.RunningCall;
@@ -22,7 +24,6 @@ import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.Demands;
-import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.inspection.CallRecorder;
 import dev.hypha.core.internal.inspection.CoarseClock;
 import dev.hypha.core.internal.inspection.ExecutionObserver;
@@ -162,13 +163,19 @@ abstract class Execution
     abstract Object takeArguments();
 
     /// The entries of the caller's log context.
-    LogEntries logEntries() {
-        return LogEntries.NONE;
+    CallerContext callerContext() {
+        return CallerContext.NONE;
     }
 
     /// The call that waits for this one, if it runs on this node too.
     @Nullable
     Execution parentHere() {
+        return null;
+    }
+
+    /// Its run, if a library has stored the call.
+    @Nullable
+    StoredRun storedRun() {
         return null;
     }
 
@@ -516,6 +523,20 @@ abstract class Execution
     /// How long the function has run; 0 if it has not started.
     final long runMillis() {
         return isStarted() ? Math.max(0, ageMillis() - queuedMillis()) : 0;
+    }
+
+    /// How long the function has run, without the waits of a stored call, which may take days by design.
+    final long ownRunMillis() {
+        @Nullable StoredRun run = storedRun();
+        return run == null
+                ? runMillis()
+                : Math.max(0, runMillis() - run.waited().toMillis());
+    }
+
+    /// The same, but 0 during such a wait, in which nothing can be slow.
+    final long busyMillis() {
+        @Nullable StoredRun run = storedRun();
+        return run != null && run.waitsFor().isPresent() ? 0 : ownRunMillis();
     }
 
     // ---- the context of the function

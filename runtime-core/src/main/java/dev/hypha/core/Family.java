@@ -57,6 +57,9 @@ final class Family {
     /// Set when the call starts the first of its [Programs].
     volatile @Nullable ProcessTrees programs;
 
+    /// Set when the call ends while its function runs.
+    volatile boolean isAbandoned;
+
     /// Of the programs that it and its nested calls have started.
     private volatile Map<String, Long> programHashes = Map.of();
 

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /// The current and the ended tasks of one function.
 ///
 /// @param load the number of its current tasks
-/// @param longestRun how long the oldest of its started tasks has run; zero if there is none
+/// @param longestRun how long the oldest of its started tasks has run, without durable waits; zero if there is none,
+///     or if all are in such a wait
 /// @param longestWait how long the oldest of its other tasks has waited; zero if there is none
 /// @param ended a summary of its ended tasks
 public record FunctionActivity(FunctionLoad load, Duration longestRun, Duration longestWait, Ended ended) {
@@ -23,7 +24,7 @@ public record FunctionActivity(FunctionLoad load, Duration longestRun, Duration 
     ///
     /// @param usual the time within which nine of ten of the latest successful tasks ran; empty before the first
     /// @param failed the number of failures since the node started
-    /// @param failedRecently the number of failures within [FunctionActivity#RECENT] that the node remembers
+    /// @param failedRecently the number of failures within [FunctionActivity#RECENT]
     /// @param lastFailure the latest of these
     public record Ended(Optional<Duration> usual, long failed, int failedRecently, Optional<EndedTask> lastFailure) {
         static final Ended NONE = new Ended(Optional.empty(), 0, 0, Optional.empty());
@@ -61,7 +62,7 @@ public record FunctionActivity(FunctionLoad load, Duration longestRun, Duration 
         return execution.isStarted()
                 ? new FunctionActivity(
                         FunctionLoad.of(TaskInfo.stateOf(execution)),
-                        Duration.ofMillis(execution.runMillis()),
+                        Duration.ofMillis(execution.busyMillis()),
                         Duration.ZERO,
                         Ended.NONE)
                 : queuedFor(execution.ageMillis());

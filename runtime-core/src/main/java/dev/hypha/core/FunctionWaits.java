@@ -23,12 +23,12 @@ public record FunctionWaits(List<String> awaited, Duration longestOwnRun) {
     static Optional<FunctionWaits> of(Collection<Execution> started) {
         long longestOwn = started.stream()
                 .filter(each -> !waitsForCalls(each))
-                .mapToLong(Execution::runMillis)
+                .mapToLong(Execution::busyMillis)
                 .max()
                 .orElse(0);
         return started.stream()
                 .filter(FunctionWaits::waitsForCalls)
-                .max(Comparator.comparingLong(Execution::runMillis))
+                .max(Comparator.comparingLong(Execution::busyMillis))
                 .map(oldest -> new FunctionWaits(
                         TaskDetails.Kin.of(oldest).children().stream()
                                 .map(TaskDetails.Child::function)

@@ -5,6 +5,7 @@ import dev.hypha.Cancellation;
 import dev.hypha.Failure;
 import dev.hypha.Progress;
 import dev.hypha.core.internal.bridge.StoredRun;
+import dev.hypha.core.internal.caller.SpawnContext;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.spi.TraceContext;
@@ -21,6 +22,9 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         super(call, dispatcher, sequence, null, false);
 
         this.run = run;
+        if (!run.callerContext().equals(known().context().callerContext())) {
+            extras().spawnedIn(new SpawnContext(null, null, null, 0, run.callerContext()));
+        }
         Callers callers = node().guard().callersOf(run, call.function().name());
         if (!callers.isNone()) {
             extras().actFor(callers);
@@ -51,6 +55,12 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
     @Nullable
     TraceContext trace() {
         return run.trace().orElse(null);
+    }
+
+    /// Its store may run it again at any time.
+    @Override
+    boolean decidesOutcome() {
+        return false;
     }
 
     @Override
@@ -109,12 +119,14 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         known().release();
         try {
             run.ended(outcomeNow());
+
         } finally {
             dispatcher.open().end();
         }
     }
 
-    StoredRun run() {
+    @Override
+    StoredRun storedRun() {
         return run;
     }
 }

@@ -297,6 +297,14 @@ public final class Inspection {
     /// Makes the node remember a bounded number of ended tasks from now on. All nodes of clusters do this.
     public void rememberEnded() {
         parts.records().keepHistory();
+        parts.failures().keep();
+    }
+
+    /// The calls of this node that have failed for good.
+    ///
+    /// @return an object that reads the current state for each request
+    public FailureInspection failures() {
+        return new FailureInspection(parts);
     }
 
     /// The ended tasks that the node remembers.

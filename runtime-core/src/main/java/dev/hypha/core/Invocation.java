@@ -10,6 +10,7 @@ import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.FunctionFrames;
 import dev.hypha.core.internal.callee.Stages;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.core.internal.inspection.CallRecorder;
 import dev.hypha.core.internal.inspection.ExecutionObserver;
 import dev.hypha.spi.FunctionDescriptor;
@@ -18,6 +19,7 @@ import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -213,6 +215,23 @@ final class Invocation {
             AttemptLimit.start(call, Duration.ZERO);
         }
         Sampling.entersFunction(call);
+        SortedMap<String, String> propagated = call.callerContext().propagated();
+        if (propagated.isEmpty()) {
+            return invokeThrough(interceptor, function, bound, arguments);
+        }
+        Propagators propagators = call.host.node().propagators();
+        propagators.refusalOf(propagated, call.node()).ifPresent(refusal -> {
+            throw new CallRefusedException(refusal);
+        });
+        return propagators.callWith(propagated, () -> invokeThrough(interceptor, function, bound, arguments));
+    }
+
+    private static @Nullable Object invokeThrough(
+            @Nullable FunctionInterceptor interceptor,
+            FunctionDescriptor<?, ?> function,
+            @Nullable Object bound,
+            Object arguments)
+            throws Throwable {
         return interceptor == null
                 ? invokeOn(function, bound, arguments)
                 : interceptor.invoke(function, bound, receiver -> invokeOn(function, receiver, arguments));

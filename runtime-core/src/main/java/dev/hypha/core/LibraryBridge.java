@@ -5,6 +5,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.bridge.BatchBoard;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.PeerGate;
@@ -33,6 +34,7 @@ final class LibraryBridge implements NodeBridge {
     private volatile List<NodeBridge> group = List.of(this);
     private volatile boolean isPartialMesh;
     private volatile boolean checksValues;
+    private volatile Optional<BatchBoard> batches = Optional.empty();
 
     LibraryBridge(NodeParts parts) {
         this.parts = parts;
@@ -185,6 +187,16 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public boolean checksValues() {
         return checksValues;
+    }
+
+    @Override
+    public void showBatches(BatchBoard board) {
+        batches = Optional.of(board);
+    }
+
+    @Override
+    public Optional<BatchBoard> batches() {
+        return batches;
     }
 
     @Override

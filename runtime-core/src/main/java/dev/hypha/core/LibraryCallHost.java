@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.Placement;
 import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.bridge.ChildSupply;
 import dev.hypha.core.internal.bridge.CodeHashes;
 import dev.hypha.core.internal.bridge.OutcomeCheck;
@@ -11,6 +12,7 @@ import dev.hypha.core.internal.bridge.RelayedCall;
 import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.code.BoundFunctions;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.core.internal.inspection.Listeners;
 import dev.hypha.core.internal.remember.CodeWatch;
 import dev.hypha.core.internal.remember.Surroundings;
@@ -78,7 +80,7 @@ final class LibraryCallHost implements CallHost {
     @Override
     public Supplier<CodeHashes> watchCode(FunctionDescriptor<?, ?> function) {
         Surroundings here =
-                new Surroundings(node.units().of(function).catalogues(), Map.of(), List.of(), bindings, true);
+                new Surroundings(node.units().of(function).catalogues(), Map.of(), List.of(), bindings, false);
         return new CodeWatch(function, here)::hashes;
     }
 
@@ -94,8 +96,7 @@ final class LibraryCallHost implements CallHost {
     public int room(FunctionDescriptor<?, ?> function, Placement placement) {
         NodeQueue queue = executions.queue();
         Map<String, Long> resources = placement.rules().resources();
-        if (queue.holdsOthers()
-                || node.status().isRetired()
+        if (node.status().isRetired()
                 || node.refusalToStart(function, true) != null
                 || !admits(placement)
                 || !queue.hasRoom(resources)) {
@@ -107,6 +108,27 @@ final class LibraryCallHost implements CallHost {
         return entry == null
                 ? queue.slots().free()
                 : queue.read(it -> it.roomToPull(entry.profile(), Needs.of(resources), System.nanoTime()));
+    }
+
+    @Override
+    public boolean holdsCalls() {
+        return executions.queue().holdsOthers();
+    }
+
+    @Override
+    public <T> Optional<T> bound(Class<T> type) {
+        return Optional.ofNullable(type.cast(bindings.get(type)));
+    }
+
+    @Override
+    public CallerContext contextFor(Call<?> call) {
+        @Nullable Execution running = Execution.currentOrNull();
+        return node.contextFor(call, running == null ? CallerContext.NONE : running.callerContext());
+    }
+
+    @Override
+    public Propagators propagators() {
+        return node.propagators();
     }
 
     @Override
@@ -127,9 +149,7 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public Optional<StoredRun> currentRun() {
-        return Execution.currentOrNull() instanceof LocalExecution here && here.spawned() instanceof HostedCall<?> call
-                ? Optional.of(call.run())
-                : Optional.empty();
+        return Optional.ofNullable(Execution.currentOrNull()).map(Execution::storedRun);
     }
 
     @Override

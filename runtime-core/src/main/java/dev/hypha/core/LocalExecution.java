@@ -4,7 +4,9 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.bridge.FileCarrier;
+import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.caller.CallerState;
@@ -13,7 +15,6 @@ import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.Demands;
-import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.scheduling.Caller;
 import dev.hypha.core.internal.scheduling.TreePlace;
@@ -234,7 +235,7 @@ final class LocalExecution extends Execution {
     @Override
     void noteCheckpointRead() {
         if (spawned instanceof HostedCall<?> hosted) {
-            hosted.run().checkpointWasRead();
+            hosted.storedRun().checkpointWasRead();
         }
     }
 
@@ -280,8 +281,14 @@ final class LocalExecution extends Execution {
     }
 
     @Override
-    LogEntries logEntries() {
-        return spawned.known().context().logEntries();
+    CallerContext callerContext() {
+        return spawned.known().context().callerContext();
+    }
+
+    @Override
+    @Nullable
+    StoredRun storedRun() {
+        return spawned.storedRun();
     }
 
     SpawnedCall<?> spawned() {

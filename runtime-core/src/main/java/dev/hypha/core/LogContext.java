@@ -1,11 +1,8 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.frames.LogEntries;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.inspection.ExecutionObserver;
-import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,23 +33,11 @@ final class LogContext {
         return adapter != null && !(adapter instanceof NOPMDCAdapter);
     }
 
-    /// The entries that go with a call: those of its parent, and those of this thread that have one of the keys.
-    static LogEntries capture(List<String> keys, LogEntries inherited) {
-        SortedMap<String, String> entries = new TreeMap<>(inherited.entries());
-        for (String key : keys) {
-            @Nullable String value = MDC.get(key);
-            if (value != null) {
-                entries.put(key, value);
-            }
-        }
-        return new LogEntries(entries);
-    }
-
     /// Runs an action of an execution with the execution's data in the MDC.
     static @Nullable Object call(Execution execution, Supplier<@Nullable Object> action) {
         @Nullable Map<String, String> before = MDC.getCopyOfContextMap();
-        LogEntries inherited = execution.logEntries();
-        if (!inherited.isEmpty()) { // first, so that a caller cannot replace the entries below
+        CallerContext inherited = execution.callerContext();
+        if (!inherited.entries().isEmpty()) { // first, so that a caller cannot replace the entries below
             inherited.entries().forEach(MDC::put);
             MDC.put(
                     CALLER_CONTEXT,

@@ -12,6 +12,7 @@ import dev.hypha.NodeInfo;
 import dev.hypha.NodeLabels;
 import dev.hypha.Taint;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.caller.ClosureCallers;
 import dev.hypha.core.internal.caller.Handle;
 import dev.hypha.core.internal.caller.Scope;
@@ -19,7 +20,6 @@ import dev.hypha.core.internal.caller.ScopeWindow;
 import dev.hypha.core.internal.caller.StartRate;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.FactsFrame;
-import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.inspection.Listeners;
 import dev.hypha.core.internal.inspection.SpawnObserver;
 import dev.hypha.core.internal.support.Quiet;
@@ -100,7 +100,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @param keys their keys
     /// @throws IllegalArgumentException if there are too many, or one is blank or too long
     public void logContextKeys(List<String> keys) {
-        base.logContextKeys(LogEntries.checked(keys));
+        base.logContextKeys(CallerContext.checked(keys));
     }
 
     /// Gives the setups of units what the node's own setups can read.
@@ -322,8 +322,8 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         }
         executors.removeIf(ExecutorService::isTerminated);
         ThreadFactory threads = Thread.ofVirtual().name("hypha-closure-", 0).factory();
-        ExecutorService executor =
-                Executors.newThreadPerTaskExecutor(task -> threads.newThread(ClosureCallers.keeping(task)));
+        ExecutorService executor = Executors.newThreadPerTaskExecutor(task ->
+                threads.newThread(ClosureCallers.keeping(base.propagators().keeping(task))));
         executors.add(executor);
         return executor;
     }
@@ -445,7 +445,17 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @param timeout how long to wait before the remaining calls are cancelled
     /// @return how the calls ended; an empty report if the node had already left
     public DrainReport leave(Duration timeout) {
-        return parts.departure().leave(timeout);
+        return leave(timeout, Duration.ZERO, () -> {});
+    }
+
+    /// The same for one of several nodes that close together.
+    ///
+    /// @param timeout as for [#leave(Duration)]
+    /// @param spent the part of it that is over
+    /// @param beforeServices runs between the end of the calls and that of the services
+    /// @return how the calls ended
+    public DrainReport leave(Duration timeout, Duration spent, Runnable beforeServices) {
+        return parts.departure().leave(timeout, spent, beforeServices);
     }
 
     /// Also sends the checkpoints of calls that this node spawns to a sink.

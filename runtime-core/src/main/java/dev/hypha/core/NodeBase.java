@@ -8,6 +8,7 @@ import dev.hypha.NodeInfo;
 import dev.hypha.Placement;
 import dev.hypha.Strategy;
 import dev.hypha.codec.ForyCodec;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.PeerGate;
@@ -15,6 +16,7 @@ import dev.hypha.core.internal.code.Agreements;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.core.internal.inspection.CoarseClock;
 import dev.hypha.core.internal.inspection.Listeners;
 import dev.hypha.core.internal.inspection.MeasuredCodec;
@@ -51,6 +53,7 @@ final class NodeBase {
     private final Gossip gossip = new Gossip();
     private final NodeServices services;
     private final NodeFiles files;
+    private final Propagators propagators;
     private final NodeStatus status = new NodeStatus();
     private volatile TaskCheckpointSink checkpointSink = TaskCheckpointSink.NONE;
     private volatile List<String> logContextKeys = List.of();
@@ -64,6 +67,7 @@ final class NodeBase {
         Launcher.current().ifPresent(Launcher::checkNewNode);
         this.spec = spec;
         this.runtime = runtime;
+        this.propagators = Propagators.ofNode(spec.bindings());
         NodeSpec.NodeIdentity identity = spec.identity();
         this.facts = new NodeFacts(spec);
         this.hello = new Hello(
@@ -193,8 +197,15 @@ final class NodeBase {
 
     // ---- calls that this node spawns
 
-    List<String> logContextKeys() {
-        return logContextKeys;
+    Propagators propagators() {
+        return propagators;
+    }
+
+    /// What a call takes from this thread, and from its parent.
+    CallerContext contextFor(Call<?> call, CallerContext ofParent) {
+        return logContextKeys.isEmpty() && propagators.isEmpty() && ofParent.isEmpty()
+                ? CallerContext.NONE
+                : new CallerContext(ofParent.entriesWith(logContextKeys), propagators.captureFor(call.function()));
     }
 
     void logContextKeys(List<String> keys) {

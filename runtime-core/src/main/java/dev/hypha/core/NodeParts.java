@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeParts {
     private final NodeBase base;
     private final TaskRecords records;
+    private final CallerFailures failures;
     private final Executions executions;
     private final Peers peers;
     private final Dispatcher dispatcher;
@@ -27,10 +28,11 @@ final class NodeParts {
         ToRouting toRouting = new ToRouting();
         this.base = new NodeBase(spec, runtime, new LibraryBridge(this));
         this.records = new TaskRecords();
+        this.failures = new CallerFailures(base.id());
         this.executions =
                 new Executions(base, spec.identity().resources(), records, new Channels(base, toRouting), toRouting);
         this.peers = new Peers(base, executions);
-        this.dispatcher = new Dispatcher(base, peers.routing(), executions);
+        this.dispatcher = new Dispatcher(base, peers.routing(), executions, failures);
         this.unsent = new UnsentCalls(executions, peers, dispatcher.pending());
         this.fencing = new Fencing(base, executions, peers);
         this.departure = new Departure(base, executions, dispatcher, peers, freeing);
@@ -70,6 +72,10 @@ final class NodeParts {
 
     TaskRecords records() {
         return records;
+    }
+
+    CallerFailures failures() {
+        return failures;
     }
 
     Executions executions() {

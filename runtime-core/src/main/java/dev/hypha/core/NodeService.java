@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.transport.PeerInfo;
+import java.time.Duration;
 
 /// A part of a node that another of Hypha's artifacts provides, such as coordination. It starts with the node if
 /// the configuration has a section of its name, and otherwise on first use. Not for applications.
@@ -35,6 +36,13 @@ public interface NodeService {
 
     /// Hands over its work. Called after the node has drained, while its connections are still open.
     void leave();
+
+    /// The same for a service whose users have work to finish.
+    ///
+    /// @param timeout what is left of the drain, for which the service may wait
+    default void leave(Duration timeout) {
+        leave();
+    }
 
     /// Releases all resources without notifying other nodes. Called once, also for a node that is killed.
     void stop();

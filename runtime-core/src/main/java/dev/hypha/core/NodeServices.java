@@ -4,6 +4,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.BridgeLookup;
+import dev.hypha.core.internal.bridge.CoordinationPlaces;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitLoader;
 import dev.hypha.core.internal.frames.Callers;
@@ -19,6 +20,7 @@ import dev.hypha.transport.Connection;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.IncomingFrame;
 import dev.hypha.transport.PeerInfo;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,8 +107,10 @@ public final class NodeServices {
     ///
     /// @return in the order of their names
     public List<NodeService> configured() {
-        return environment.settings().keySet().stream()
-                .map(key -> key.substring(0, key.indexOf('.')))
+        return environment.settings().entrySet().stream()
+                // Each worker of `hypha run` has this setting, and most never use it.
+                .filter(each -> !each.equals(Map.entry(CoordinationPlaces.ALGORITHM, CoordinationPlaces.IN_PROGRAM)))
+                .map(each -> each.getKey().substring(0, each.getKey().indexOf('.')))
                 .distinct()
                 .sorted()
                 .map(this::get)
@@ -176,8 +180,8 @@ public final class NodeServices {
         }
     }
 
-    void leave() {
-        List.copyOf(started).reversed().forEach(NodeService::leave);
+    void leave(Duration timeout) {
+        List.copyOf(started).reversed().forEach(each -> each.leave(timeout));
     }
 
     void stop() {

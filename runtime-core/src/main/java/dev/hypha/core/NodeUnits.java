@@ -69,6 +69,7 @@ final class NodeUnits {
         if (remembering == null) {
             remembering = new Remembering(
                     this::codecOf,
+                    node.propagators(),
                     file -> node.files().commonNameOf(file),
                     function -> new Surroundings(
                             of(function).catalogues(),

@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Call;
 import dev.hypha.Failure;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.caller.CallerState.Event;
 import dev.hypha.core.internal.caller.EncodedArguments;
 import dev.hypha.core.internal.caller.HeldBack;
@@ -13,7 +14,6 @@ import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.IdRing;
-import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.SpawnFrame;
@@ -188,7 +188,12 @@ final class OutgoingCalls {
             return;
         }
         if (spawned.call().timeLimit().isPresent() && !link.knows(Features.TIME_LIMITS)) {
-            refuseTimeLimit(spawned);
+            refuseForItsRelease(spawned, "enforce a timeLimit; upgrade it, or use within");
+            return;
+        }
+        if (!link.knows(Features.PROPAGATED)
+                && !spawned.known().context().callerContext().propagated().isEmpty()) {
+            refuseForItsRelease(spawned, "take the value of a context propagator; upgrade it");
             return;
         }
         @Nullable EncodedArguments arguments = spawned.encoded; // first, as the end of the call removes them
@@ -212,7 +217,7 @@ final class OutgoingCalls {
                 callersOf(spawned),
                 link.knows(Features.TRACE_CONTEXT) ? spawned.trace() : null,
                 link.knows(Features.NAMES) ? call.name().orElse(null) : null,
-                link.knows(Features.LOG_CONTEXT) ? more.context().logEntries() : LogEntries.NONE,
+                link.knows(Features.LOG_CONTEXT) ? more.context().callerContext() : CallerContext.NONE,
                 more.checkpoint(),
                 placeOf(spawned));
         if (arguments != null) {
@@ -225,14 +230,12 @@ final class OutgoingCalls {
         }
     }
 
-    private void refuseTimeLimit(SpawnedCall<?> call) {
+    private void refuseForItsRelease(SpawnedCall<?> call, String lack) {
         if (!call.known().history().failedNodes().contains(link.peerId())) {
             call.extras().history().failedAt(link.peerId()); // else it would move back here whenever this node has room
         }
         call.attemptFailed(
-                new Failure.NotStarted("node " + link.peerId()
-                        + " runs an older release, which cannot enforce a timeLimit; upgrade it, or use within"),
-                link);
+                new Failure.NotStarted("node " + link.peerId() + " runs an older release, which cannot " + lack), link);
     }
 
     void dropped(SpawnedCall<?> call, CloseReason reason) {

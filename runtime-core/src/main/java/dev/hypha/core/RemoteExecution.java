@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.bridge.FileCarrier;
 import dev.hypha.core.internal.bridge.MissingChild;
 import dev.hypha.core.internal.callee.CallMemory;
@@ -18,7 +19,6 @@ import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.CheckpointFrame;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.IdRing;
-import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgramsFrame;
@@ -442,8 +442,8 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     }
 
     @Override
-    LogEntries logEntries() {
-        return options.logEntries();
+    CallerContext callerContext() {
+        return options.callerContext();
     }
 
     @Override

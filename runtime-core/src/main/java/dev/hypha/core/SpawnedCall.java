@@ -2,11 +2,14 @@ package dev.hypha.core;
 
 import dev.hypha.Call;
 import dev.hypha.Failure;
+import dev.hypha.NodeId;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.bridge.MissingChild;
+import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.CallerState.Event;
@@ -19,7 +22,6 @@ import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.IdRing;
-import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.core.internal.inspection.SpawnObserver;
 import dev.hypha.core.internal.scheduling.TreePlace;
@@ -81,17 +83,14 @@ sealed class SpawnedCall<R> extends ChildCall<R>
     }
 
     private void inherit(@Nullable Execution from) {
-        LogEntries entries = from == null ? LogEntries.NONE : from.logEntries();
-        if (!node().logContextKeys().isEmpty() || !entries.isEmpty()) {
-            entries = LogContext.capture(node().logContextKeys(), entries);
-        }
+        CallerContext context = node().contextFor(call(), from == null ? CallerContext.NONE : from.callerContext());
         @Nullable Callers callers = from == null ? null : from.family().callers(from);
         @Nullable TreePlace place = from == null ? null : from.family().placeOfChildren(from);
         int priority = from == null || call().hasPriority() ? 0 : from.priority();
         if (from != null && place != null && detached) {
-            extras().spawnedIn(new SpawnContext(callers, from.id(), place.ofDetached(), 0, entries));
-        } else if (priority != 0 || !entries.isEmpty()) {
-            extras().spawnedIn(new SpawnContext(null, null, null, priority, entries));
+            extras().spawnedIn(new SpawnContext(callers, from.id(), place.ofDetached(), 0, context));
+        } else if (priority != 0 || !context.isEmpty()) {
+            extras().spawnedIn(new SpawnContext(null, null, null, priority, context));
         }
     }
 
@@ -135,6 +134,9 @@ sealed class SpawnedCall<R> extends ChildCall<R>
             }
             if (STATE.compareAndSet(this, before, after)) {
                 if (outcome != null) {
+                    if (decidesOutcome()) {
+                        recordFailure(outcome.failure(), at); // first, so that whoever sees the outcome finds it
+                    }
                     publish(outcome);
                 }
                 if (CallerState.phase(after) == Phase.OVER) {
@@ -142,6 +144,23 @@ sealed class SpawnedCall<R> extends ChildCall<R>
                 }
                 return before;
             }
+        }
+    }
+
+    /// Whether its failure is the one that its program gets.
+    boolean decidesOutcome() {
+        return !known().isHandedOver() && !observer.isSpeculative();
+    }
+
+    /// Keeps the failure of the whole call for operators.
+    ///
+    /// @param at the target of its last attempt
+    final void recordFailure(Failure failure, @Nullable Object at) {
+        try {
+            NodeId last = at instanceof CallerLink link ? link.peerId() : node().id();
+            dispatcher.failures().failed(this, attempt(), last, failure);
+        } catch (OutOfMemoryError e) {
+            // The call must end even so.
         }
     }
 
@@ -517,6 +536,12 @@ sealed class SpawnedCall<R> extends ChildCall<R>
 
     boolean isDetached() {
         return detached;
+    }
+
+    /// Its run, if a library has stored the call.
+    @Nullable
+    StoredRun storedRun() {
+        return null;
     }
 
     /// The task that has spawned it.

@@ -49,7 +49,7 @@ final class SpeculativeCall<R> extends SpeculativeHandle<R> {
     }
 
     private void prepare(SpawnedCall<R> call, CallListener listening) {
-        call.observer = new SpawnObserver(listening);
+        call.observer = SpawnObserver.speculative(listening);
         if (rate != null) {
             call.extras().limitBy(rate);
         }
@@ -129,6 +129,7 @@ final class SpeculativeCall<R> extends SpeculativeHandle<R> {
 
     @Override
     protected void ended() {
+        Optional.ofNullable(failureNow()).ifPresent(failure -> original.recordFailure(failure, null));
         speculation.ended(this);
         listener.decided(failureNow(), hasCopyWon ? copyNode : null);
     }

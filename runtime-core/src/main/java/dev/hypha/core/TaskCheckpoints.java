@@ -207,7 +207,7 @@ public final class TaskCheckpoints implements TaskCheckpointSink, AutoCloseable 
                     .flatMap(bytes -> read(key, bytes))
                     .ifPresent(tasks::add);
         }
-        return tasks;
+        return List.copyOf(tasks);
     }
 
     private Optional<KeptTask> read(CheckpointKey key, ByteBuffer stored) {

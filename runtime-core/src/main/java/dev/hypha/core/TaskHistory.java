@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.inspection.CoarseClock;
 import dev.hypha.core.internal.inspection.FairRing;
 import dev.hypha.core.internal.support.FunctionNames;
@@ -25,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A node's bounded memory of ended tasks. Thread-safe.
 ///
-/// There are four rings, so that frequent tasks cannot displace rare ones: failures, long tasks, tasks that took a
-/// noticeable time or logged something, and all others. Of the others only the first few of each tick are kept. So a
-/// node that runs a million short calls a second only counts nearly all of them, without a lock and without an
-/// allocation.
+/// There are five rings, so that frequent tasks cannot displace rare ones: failures, further attempts, long tasks,
+/// tasks that took a noticeable time or logged something, and all others. Of the others only the first few of each tick
+/// are kept. So a node that runs a million short calls a second only counts nearly all of them, without a lock and
+/// without an allocation.
 final class TaskHistory {
     static final int RING_SIZE = 1_000;
     private static final int SHORT_TASKS_PER_TICK = 50;
@@ -37,11 +38,13 @@ final class TaskHistory {
     private static final int TIMES_KEPT = 32;
 
     private final FairRing<Kept> failures = new FairRing<>(RING_SIZE);
+    private final FairRing<Kept> repeated = new FairRing<>(RING_SIZE);
     private final FairRing<Kept> longOnes = new FairRing<>(RING_SIZE);
     private final FairRing<Kept> notable = new FairRing<>(RING_SIZE);
     private final FairRing<Kept> others = new FairRing<>(RING_SIZE);
     private final Map<String, Totals> totals = new ConcurrentHashMap<>();
     private final Map<String, OnlyCounted> onlyCounted = new ConcurrentHashMap<>();
+    private final Map<Long, FailuresOfOrigin> origins = new HashMap<>();
     private long recorded;
 
     /// Threads may lose each other's decrements, which only keeps a few tasks more.
@@ -63,12 +66,17 @@ final class TaskHistory {
         volatile long lastEpochMillis;
     }
 
+    private static final class FailuresOfOrigin {
+        int kept;
+        long dropped;
+    }
+
     /// The numbers of the kept tasks of one function.
     private static final class Totals {
         final long[] runMillis = new long[TIMES_KEPT];
         long succeeded;
+        final FailureCounts failed = new FailureCounts();
         long succeededMillis;
-        long failed;
 
         /// The latest end of a task that a ring has dropped.
         long droppedEpochMillis;
@@ -78,7 +86,7 @@ final class TaskHistory {
             Arrays.sort(times);
             Optional<Duration> usual =
                     times.length == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(times[times.length * 9 / 10]));
-            return new FunctionActivity.Ended(usual, failed, 0, Optional.empty());
+            return failed.summary(usual);
         }
     }
 
@@ -94,8 +102,8 @@ final class TaskHistory {
         if (!execution.isListed()) {
             return;
         }
-        long runMillis = execution.runMillis();
-        boolean isNotable = runMillis >= NOTABLE_MILLIS || TaskLog.of(execution) != null;
+        long runMillis = execution.ownRunMillis();
+        boolean isNotable = runMillis >= NOTABLE_MILLIS || TaskLog.of(execution) != null || execution.attempt() > 1;
         if (failure == null && !isNotable && shortTasksLeft <= 0) {
             countOnly(execution.function().name(), runMillis);
         } else if (!isRefusal(failure) && isOfApplication(execution.function().name())) {
@@ -104,10 +112,11 @@ final class TaskHistory {
             OptionalInt ranUntil = execution.isStarted()
                     ? OptionalInt.of(execution.host.node().clock().millis())
                     : OptionalInt.empty();
-            keep(
-                    new Kept(EndedTask.of(execution, failure), log(execution, failure), fanOut, ranUntil),
-                    isNotable,
-                    runMillis);
+            @Nullable StoredRun run = execution.storedRun();
+            boolean isSuspended = run != null && run.isSuspended();
+            EndedTask task =
+                    EndedTask.of(execution, isSuspended ? EndedTask.Ending.suspension() : EndedTask.Ending.of(failure));
+            keep(new Kept(task, log(execution, isSuspended ? null : failure), fanOut, ranUntil), isNotable, runMillis);
         }
     }
 
@@ -156,8 +165,10 @@ final class TaskHistory {
         }
         recorded++;
         if (EndedTask.isFailure(kind)) {
-            function.failed++;
-            add(failures, kept);
+            function.failed.add(kept.task());
+            addFailure(kept);
+        } else if (kept.task().attempt() > 1) { // without it, the failure before it would look final
+            add(repeated, kept);
         } else if (runMillis >= LONG_MILLIS) {
             add(longOnes, kept);
         } else if (isNotable) {
@@ -168,13 +179,26 @@ final class TaskHistory {
         }
     }
 
-    private void add(FairRing<Kept> ring, Kept kept) {
+    private void addFailure(Kept kept) {
+        origins.computeIfAbsent(kept.task().id().origin(), _ -> new FailuresOfOrigin()).kept++;
+        @Nullable Kept dropped = add(failures, kept);
+        if (dropped != null) {
+            origins.computeIfPresent(dropped.task().id().origin(), (_, origin) -> {
+                origin.dropped++;
+                return --origin.kept == 0 ? null : origin;
+            });
+        }
+    }
+
+    /// Returns the task that the ring has dropped, if any.
+    private @Nullable Kept add(FairRing<Kept> ring, Kept kept) {
         @Nullable Kept dropped = ring.add(kept.task().function(), kept);
         if (dropped != null) {
             Totals function = Objects.requireNonNull(totals.get(dropped.task().function()));
             function.droppedEpochMillis = Math.max(
                     function.droppedEpochMillis, dropped.task().ending().at().toEpochMilli());
         }
+        return dropped;
     }
 
     // ---- reading; event loops need the lock too, so it is held only for copying
@@ -193,7 +217,8 @@ final class TaskHistory {
         synchronized (this) {
             totals.forEach((name, each) -> all.put(
                     name,
-                    new NodeTotals.Attempts(each.succeeded, each.failed, Duration.ofMillis(each.succeededMillis))));
+                    new NodeTotals.Attempts(
+                            each.succeeded, each.failed.total(), Duration.ofMillis(each.succeededMillis))));
         }
         onlyCounted.forEach((name, each) -> {
             NodeTotals.Attempts kept = all.getOrDefault(name, NodeTotals.Attempts.NONE);
@@ -210,7 +235,7 @@ final class TaskHistory {
 
     private synchronized List<Kept> all() {
         List<Kept> all = new ArrayList<>();
-        List.of(failures, longOnes, notable, others).forEach(ring -> ring.copyTo(all));
+        List.of(failures, repeated, longOnes, notable, others).forEach(ring -> ring.copyTo(all));
         return all;
     }
 
@@ -221,12 +246,18 @@ final class TaskHistory {
             all = all();
             notKept = count() - all.size();
         }
-        List<EndedTask> found = all.stream()
-                .map(Kept::task)
-                .filter(query::matches)
-                .sorted(Comparator.comparing(task -> task.ending().at(), Comparator.reverseOrder()))
-                .toList();
-        return new EndedTasks(found.stream().limit(query.limit()).toList(), found.size(), notKept);
+        return query.select(all.stream().map(Kept::task), notKept);
+    }
+
+    Stream<EndedTask> tasks() {
+        return all().stream().map(Kept::task);
+    }
+
+    /// The origins of the tasks whose failures are kept, each with the number of its failures that were dropped.
+    synchronized Map<Long, Long> originsOfFailures() {
+        Map<Long, Long> dropped = new HashMap<>();
+        origins.forEach((origin, each) -> dropped.put(origin, each.dropped));
+        return dropped;
     }
 
     /// Hands over the selected tasks whose functions ran, each with the time since its end.
@@ -282,21 +313,9 @@ final class TaskHistory {
     }
 
     /// Summarizes the ended tasks of each function.
-    Map<String, FunctionActivity.Ended> functions() {
+    synchronized Map<String, FunctionActivity.Ended> functions() {
         Map<String, FunctionActivity.Ended> functions = new HashMap<>();
-        List<Kept> failed = new ArrayList<>();
-        synchronized (this) {
-            totals.forEach((name, each) -> functions.put(name, each.summary()));
-            failures.copyTo(failed);
-        }
-        Instant since = Instant.now().minus(FunctionActivity.RECENT);
-        failed.stream()
-                .map(Kept::task)
-                .filter(task -> task.ending().at().isAfter(since))
-                .forEach(task -> functions.merge(
-                        task.function(),
-                        new FunctionActivity.Ended(Optional.empty(), 0, 1, Optional.of(task)),
-                        FunctionActivity.Ended::plus));
+        totals.forEach((name, each) -> functions.put(name, each.summary()));
         return functions;
     }
 }

@@ -52,6 +52,13 @@ public final class TaskLocks {
         taken.remove(lock);
     }
 
+    /// Whether the call has ended without its function, which may still work under its locks.
+    ///
+    /// @return true also for a function that has returned since
+    public boolean isAbandoned() {
+        return execution.family().isAbandoned;
+    }
+
     /// Gives the call's slot to other calls while it waits for a lock. Otherwise waiters could fill the node, and
     /// the holder's children could not start.
     ///

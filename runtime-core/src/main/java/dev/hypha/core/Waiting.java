@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.scheduling.Obstacle;
 import dev.hypha.spi.MemorySizes;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +70,12 @@ final class Waiting {
                 Sampling.isComputing(execution)
                         ? "its function runs, and computes"
                         : "its function runs, and waits by itself, as for input, a lock or a timer; it uses no processor";
-            case WAITING -> "its function waits for " + blockers(execution) + ", and holds no slot meanwhile";
+            case WAITING ->
+                Optional.ofNullable(execution.storedRun())
+                                .flatMap(StoredRun::waitsFor)
+                                .map(wait -> "its durable call " + wait)
+                                .orElseGet(() -> "its function waits for " + blockers(execution))
+                        + ", and holds no slot meanwhile";
             case STOPPING ->
                 "it was asked to stop (" + execution.reason().map(Enum::name).orElse("?")
                         + "), and its function has not returned yet: it "

@@ -8,6 +8,7 @@ import dev.hypha.Progress;
 import dev.hypha.Taint;
 import dev.hypha.ThrowableData;
 import dev.hypha.Toleration;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.bridge.UnitOffer;
 import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.core.internal.frames.CallKinds;
@@ -19,7 +20,6 @@ import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FunctionsFrame;
-import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgramsFrame;
@@ -88,14 +88,39 @@ enum GoldenCallFrame {
     SPAWN_WITH_LOG_CONTEXT(
             data(out -> {
                 Call<Integer> call = TestFunctionsCalls.add(2, 3);
-                SpawnFrame.begin(out, 9, call, 26, 1, 0, false, 0, Callers.NONE, null, null, logEntries(), null, null);
+                SpawnFrame.begin(
+                        out, 9, call, 26, 1, 0, false, 0, Callers.NONE, null, null, callerContext(), null, null);
                 writeArguments(call, out);
             }),
             new Spawned(
                     idOfAdd(),
                     26,
                     new SpawnOptions(
-                            0, 1, 0, "", false, Demands.NONE, one(), null, null, logEntries(), null, null, 0, null))),
+                            0,
+                            1,
+                            0,
+                            "",
+                            false,
+                            Demands.NONE,
+                            one(),
+                            null,
+                            null,
+                            callerContext(),
+                            null,
+                            null,
+                            0,
+                            null))),
+    SPAWN_WITH_PROPAGATED(
+            data(out -> {
+                Call<Integer> call = TestFunctionsCalls.add(2, 3);
+                SpawnFrame.begin(out, 9, call, 26, 1, 0, false, 0, Callers.NONE, null, null, propagated(), null, null);
+                writeArguments(call, out);
+            }),
+            new Spawned(
+                    idOfAdd(),
+                    26,
+                    new SpawnOptions(
+                            0, 1, 0, "", false, Demands.NONE, one(), null, null, propagated(), null, null, 0, null))),
     SPAWN_IN_UNIT(
             spawn(TestFunctionsCalls.add(2, 3).in("shop:2"), 1, false, 0),
             new Spawned(
@@ -111,7 +136,7 @@ enum GoldenCallFrame {
                             one(),
                             null,
                             null,
-                            LogEntries.NONE,
+                            CallerContext.NONE,
                             null,
                             "shop:2",
                             0,
@@ -131,7 +156,7 @@ enum GoldenCallFrame {
                             one(),
                             null,
                             null,
-                            LogEntries.NONE,
+                            CallerContext.NONE,
                             null,
                             null,
                             2_000_000_000,
@@ -140,7 +165,7 @@ enum GoldenCallFrame {
             data(out -> {
                 Call<Integer> call = TestFunctionsCalls.add(2, 3);
                 SpawnFrame.begin(
-                        out, 9, call, 26, 1, 0, false, 0, Callers.NONE, null, null, LogEntries.NONE, null, place());
+                        out, 9, call, 26, 1, 0, false, 0, Callers.NONE, null, null, CallerContext.NONE, null, place());
                 writeArguments(call, out);
             }),
             new Spawned(
@@ -156,7 +181,7 @@ enum GoldenCallFrame {
                             one(),
                             null,
                             null,
-                            LogEntries.NONE,
+                            CallerContext.NONE,
                             null,
                             null,
                             0,
@@ -254,6 +279,7 @@ enum GoldenCallFrame {
                     SPAWN_WITH_CALLERS_AND_TRACE,
                     SPAWN_WITH_NAME,
                     SPAWN_WITH_LOG_CONTEXT,
+                    SPAWN_WITH_PROPAGATED,
                     SPAWN_IN_UNIT,
                     SPAWN_IN_TREE,
                     SPAWN_WITH_TIME_LIMIT,
@@ -309,7 +335,7 @@ enum GoldenCallFrame {
                         callers,
                         null,
                         null,
-                        LogEntries.NONE,
+                        CallerContext.NONE,
                         checkpoint,
                         null,
                         0,
@@ -336,7 +362,7 @@ enum GoldenCallFrame {
                         options.callers(),
                         trace,
                         name,
-                        options.logEntries(),
+                        options.callerContext(),
                         options.checkpoint(),
                         null,
                         0,
@@ -347,8 +373,12 @@ enum GoldenCallFrame {
         return new TreePlace(0x0807060504030201L, 3);
     }
 
-    private static LogEntries logEntries() {
-        return new LogEntries(new TreeMap<>(Map.of("requestId", "r-17", "user", "ann")));
+    private static CallerContext propagated() {
+        return new CallerContext(callerContext().entries(), new TreeMap<>(Map.of("tenant", "acme")));
+    }
+
+    private static CallerContext callerContext() {
+        return new CallerContext(new TreeMap<>(Map.of("requestId", "r-17", "user", "ann")));
     }
 
     private static AvoidedFrame avoided() {
@@ -374,7 +404,7 @@ enum GoldenCallFrame {
                     callers,
                     trace(),
                     null,
-                    LogEntries.NONE,
+                    CallerContext.NONE,
                     null,
                     null);
             writeArguments(call, out);
@@ -396,7 +426,7 @@ enum GoldenCallFrame {
                     callers,
                     trace,
                     "orders-17.csv",
-                    LogEntries.NONE,
+                    CallerContext.NONE,
                     checkpoint,
                     null);
             writeArguments(call, out);
@@ -476,7 +506,7 @@ enum GoldenCallFrame {
                     Callers.NONE,
                     null,
                     null,
-                    LogEntries.NONE,
+                    CallerContext.NONE,
                     checkpoint,
                     null);
             writeArguments(call, out);
@@ -497,7 +527,7 @@ enum GoldenCallFrame {
                     two(),
                     null,
                     null,
-                    LogEntries.NONE,
+                    CallerContext.NONE,
                     null,
                     null);
             writeArguments(call, out);

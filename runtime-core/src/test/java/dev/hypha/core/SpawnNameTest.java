@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.CallersTable;
-import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.SpawnFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.security.Identity;
@@ -41,7 +41,7 @@ class SpawnNameTest {
                         Callers.NONE,
                         null,
                         name,
-                        LogEntries.NONE,
+                        CallerContext.NONE,
                         null,
                         null);
             }

@@ -4,9 +4,12 @@ import dev.hypha.NodeId;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.CodecLimits;
 import dev.hypha.codec.ForyCodec;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.security.Authorizer;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.testkit.TenantPropagator;
 import dev.hypha.transport.Transport;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -41,6 +44,12 @@ final class TestNodes {
         return node(name, transport, authorizer, options, resources, VALUES);
     }
 
+    static Node propagating(String name, Transport transport) {
+        Map<Class<?>, Object> bindings = new HashMap<>();
+        Propagators.addTo(bindings, new TenantPropagator());
+        return node(name, transport, Authorizer.ALLOW_ALL, NodeOptions.DEFAULT, Map.of(), VALUES, bindings);
+    }
+
     /// A codec that has seen no value.
     static ForyCodec newCodec() {
         return new ForyCodec(CATALOGUES);
@@ -61,12 +70,23 @@ final class TestNodes {
             NodeOptions options,
             Map<String, Long> resources,
             ValueCodec values) {
+        return node(name, transport, authorizer, options, resources, values, Map.of());
+    }
+
+    private static Node node(
+            String name,
+            Transport transport,
+            Authorizer authorizer,
+            NodeOptions options,
+            Map<String, Long> resources,
+            ValueCodec values,
+            Map<Class<?>, Object> bindings) {
         return Node.start(new NodeSpec(
                 new NodeSpec.NodeIdentity(
                         "test", new NodeId(name), !name.equals(CLIENT), Map.of(), List.of(), resources),
                 CATALOGUES,
                 values,
-                Map.of(),
+                bindings,
                 transport,
                 authorizer,
                 LabelProof.NONE,

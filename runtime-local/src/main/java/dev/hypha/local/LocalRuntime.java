@@ -18,6 +18,7 @@ import dev.hypha.core.NodeServices;
 import dev.hypha.core.PreparedNode;
 import dev.hypha.core.TaskCheckpoints;
 import dev.hypha.core.TaskInfo;
+import dev.hypha.core.internal.bridge.ClosingThread;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,7 +135,8 @@ public final class LocalRuntime implements DistributedRuntime, NodeServices.Owne
             try {
                 // returns immediately, unless the program is already closing the runtime: the JVM
                 // must not end before that is done
-                boolean unusedEnded = closed.await(drainTimeout.toNanos(), TimeUnit.NANOSECONDS);
+                boolean unusedEnded =
+                        closed.await(TimeUnit.NANOSECONDS.convert(drainTimeout.multipliedBy(2)), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -296,16 +298,26 @@ public final class LocalRuntime implements DistributedRuntime, NodeServices.Owne
         } catch (InterruptedException e) {
             interrupted = true;
         }
-        Duration left = quiet ? drainTimeout : Duration.ZERO;
-        try (ExecutorService closers = Executors.newVirtualThreadPerTaskExecutor()) {
-            nodes.values().forEach(node -> closers.execute(() -> node.leave(left)));
-        }
+        leaveAll(interrupted ? Duration.ZERO : drainTimeout, quiet ? Duration.ZERO : drainTimeout);
         endpoints.close();
         prepared.close();
         closeCheckpoints();
         closed.countDown();
         if (interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /// The services of the first node leave last, because it keeps the locks of all.
+    private void leaveAll(Duration timeout, Duration spent) {
+        try (ExecutorService closers = Executors.newVirtualThreadPerTaskExecutor()) {
+            ExecutorService others = Executors.newVirtualThreadPerTaskExecutor();
+            nodes.values().stream()
+                    .filter(node -> !node.equals(first))
+                    .forEach(
+                            node -> others.execute(ClosingThread.onBehalf(() -> node.leave(timeout, spent, () -> {}))));
+            closers.execute(ClosingThread.onBehalf(() -> first.leave(timeout, spent, others::close)));
+            closers.execute(others::close);
         }
     }
 

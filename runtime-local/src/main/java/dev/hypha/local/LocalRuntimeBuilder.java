@@ -1,5 +1,6 @@
 package dev.hypha.local;
 
+import dev.hypha.ContextPropagator;
 import dev.hypha.NodeId;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.CheckpointStores;
@@ -9,6 +10,7 @@ import dev.hypha.core.NodeOptions;
 import dev.hypha.core.NodeSetups;
 import dev.hypha.core.Observation;
 import dev.hypha.core.PreparedNode;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.security.Authorizer;
 import dev.hypha.spi.Catalogue;
 import dev.hypha.spi.NodeSetup;
@@ -87,6 +89,15 @@ public final class LocalRuntimeBuilder {
     /// @return this
     public <T> LocalRuntimeBuilder bind(Class<T> type, T object) {
         bindings.put(type, type.cast(Objects.requireNonNull(object, "object")));
+        return this;
+    }
+
+    /// Lets a value of the caller's thread, such as a tenant, travel with calls.
+    ///
+    /// @param propagator one that all nodes have
+    /// @return this
+    public LocalRuntimeBuilder propagating(ContextPropagator propagator) {
+        Propagators.addTo(bindings, propagator);
         return this;
     }
 

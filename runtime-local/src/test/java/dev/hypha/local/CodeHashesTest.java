@@ -1,7 +1,9 @@
 package dev.hypha.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
 import dev.hypha.core.internal.bridge.CodeHashes;
@@ -56,10 +58,22 @@ class CodeHashesTest {
 
         assertEquals(first, hashes(JOB.replace("charge", "pay"), "100"));
         assertNotEquals(first.code(), hashes(JOB.replace("50", "20"), "100").code());
+    }
 
-        CodeHashes configured = hashes(JOB, "500");
-        assertEquals(first.code(), configured.code());
-        assertNotEquals(first.rules(), configured.rules());
+    @Test
+    void staticFieldsAreNotedButNotRead() throws Exception {
+        assertTrue(hashes(JOB, "100").readsStatics());
+        assertEquals(hashes(JOB, "100"), hashes(JOB, "500"));
+        assertFalse(
+                hashes(JOB.replace("turns() + limit", "turns() + \"\""), "100").readsStatics());
+
+        String early = JOB.replace("turns() + limit", "Rules.name").replace("static String limit;", """
+                static String limit;
+                static class Rules {
+                    static String name = String.valueOf(1 / Integer.parseInt("0"));
+                    static void rename(String to) { name = to; }
+                }""");
+        assertNotEquals(CodeHashes.UNKNOWN, hashes(early, "100"));
     }
 
     @Test

@@ -4,23 +4,29 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of the object of an [Access] besides its function. The fields `owners`, `signals`, `only-as-step-of`
-/// and `paths` of a rule are compared with it. Immutable.
+/// What is known of the object of an [Access] besides its function. The fields `owners`, `signals`, `only-as-step-of`,
+/// `paths` and `shows` of a rule are compared with it. Immutable.
 public final class AccessDetails {
     /// The details of a plain call.
-    public static final AccessDetails NONE = new AccessDetails(List.of(), null, null, null);
+    public static final AccessDetails NONE = new AccessDetails(List.of(), null, null, null, null);
 
     private final List<Identity> owner;
     private final @Nullable String signal;
     private final @Nullable String workflow;
     private final @Nullable String path;
+    private final @Nullable String shown;
 
     private AccessDetails(
-            List<Identity> owner, @Nullable String signal, @Nullable String workflow, @Nullable String path) {
+            List<Identity> owner,
+            @Nullable String signal,
+            @Nullable String workflow,
+            @Nullable String path,
+            @Nullable String shown) {
         this.owner = owner;
         this.signal = signal;
         this.workflow = workflow;
         this.path = path;
+        this.shown = shown;
     }
 
     /// The same for work that has an owner.
@@ -28,7 +34,7 @@ public final class AccessDetails {
     /// @param chain who has submitted the work, and then those who have passed it on
     /// @return the details
     public AccessDetails ownedBy(List<Identity> chain) {
-        return new AccessDetails(List.copyOf(chain), signal, workflow, path);
+        return new AccessDetails(List.copyOf(chain), signal, workflow, path, shown);
     }
 
     /// The same for a signal or a message to a durable call of the function.
@@ -36,7 +42,7 @@ public final class AccessDetails {
     /// @param name the signal's name, or the message's topic
     /// @return the details
     public AccessDetails withSignal(String name) {
-        return new AccessDetails(owner, name, workflow, path);
+        return new AccessDetails(owner, name, workflow, path, shown);
     }
 
     /// The same for a call that is a step or a compensation.
@@ -44,7 +50,7 @@ public final class AccessDetails {
     /// @param function the function of its workflow
     /// @return the details
     public AccessDetails asStepOf(String function) {
-        return new AccessDetails(owner, signal, function, path);
+        return new AccessDetails(owner, signal, function, path, shown);
     }
 
     /// The same for a job that reads or writes a path.
@@ -52,7 +58,15 @@ public final class AccessDetails {
     /// @param absolute a path without `..` and symbolic links, or the URL of a bucket's folder
     /// @return the details
     public AccessDetails withPath(String absolute) {
-        return new AccessDetails(owner, signal, workflow, absolute);
+        return new AccessDetails(owner, signal, workflow, absolute, shown);
+    }
+
+    /// The same for a value of a durable call that is to be shown.
+    ///
+    /// @param part `arguments` or `result`
+    /// @return the details
+    public AccessDetails showing(String part) {
+        return new AccessDetails(owner, signal, workflow, path, part);
     }
 
     /// Who has submitted the work, and then those who have passed it on.
@@ -83,6 +97,13 @@ public final class AccessDetails {
         return Optional.ofNullable(path);
     }
 
+    /// The value of a durable call that is to be shown.
+    ///
+    /// @return empty if none is
+    public Optional<String> shown() {
+        return Optional.ofNullable(shown);
+    }
+
     /// Describes an access with these details, as text that fits after "may" or "may not".
     ///
     /// @param access the access
@@ -92,6 +113,9 @@ public final class AccessDetails {
             return "use the path " + path;
         }
         String wish = signal == null ? access.wish() : "send '" + signal + "' to " + access.functionInWords();
+        if (shown != null) {
+            wish = "see the " + shown + " of " + access.functionInWords();
+        }
         if (workflow != null) {
             return wish + " as a step of " + workflow;
         }

@@ -90,6 +90,15 @@ public final class Features {
     /// A FILE may be about an object that its callee reads or writes at a signed address.
     public static final long SIGNED_ADDRESSES = 1 << 28;
 
+    /// The log context of a SPAWN frame may be followed by the values of context propagators.
+    public static final long PROPAGATED = 1 << 29;
+
+    /// Coordination reads long answers in pages, renews many claims in one request, and drops empty spaces.
+    public static final long COORDINATION_3 = 1 << 30;
+
+    /// Workers of graph jobs check their sink together, and shorten the chains of labels in `wcc`.
+    public static final long GRAPH_ROUNDS = 1L << 31;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -119,6 +128,9 @@ public final class Features {
             | PROGRAMS
             | COMMON_FOLDERS
             | SIGNED_ADDRESSES
+            | PROPAGATED
+            | COORDINATION_3
+            | GRAPH_ROUNDS
             | GRAPH_FINGERPRINTS;
 
     private Features() {}

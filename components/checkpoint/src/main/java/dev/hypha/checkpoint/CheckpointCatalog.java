@@ -217,14 +217,31 @@ public final class CheckpointCatalog {
     }
 
     private void checkPresent(Manifest manifest, Set<CheckpointKey> present) {
-        for (Piece piece : manifest.pieces()) {
+        firstMissing(manifest.number(), manifest.pieces(), present).ifPresent(key -> {
+            throw new CheckpointException(Kind.CORRUPT, "the stored piece " + key + " is missing");
+        });
+    }
+
+    private Optional<CheckpointKey> firstMissing(long number, List<Piece> pieces, Set<CheckpointKey> present) {
+        for (Piece piece : pieces) {
             for (int chunk = 0; chunk < piece.chunks(); chunk++) {
-                CheckpointKey key = new CheckpointKey(scope, manifest.number(), Piece.part(piece.partition(), chunk));
+                CheckpointKey key = new CheckpointKey(scope, number, Piece.part(piece.partition(), chunk));
                 if (!present.contains(key)) {
-                    throw new CheckpointException(Kind.CORRUPT, "the stored piece " + key + " is missing");
+                    return Optional.of(key);
                 }
             }
         }
+        return Optional.empty();
+    }
+
+    /// Whether this process finds the pieces that others have stored. It does not if each has a store of its own,
+    /// such as a folder on its own disk.
+    ///
+    /// @param number the checkpoint
+    /// @param pieces its pieces
+    /// @return true if all their chunks are in the store
+    public boolean has(long number, List<Piece> pieces) {
+        return firstMissing(number, pieces, new HashSet<>(store.list(scope))).isEmpty();
     }
 
     /// The newest complete checkpoint.

@@ -21,7 +21,7 @@ class FileOperations {
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
             List<Path> children = new ArrayList<>();
             stream.forEach(children::add);
-            return children;
+            return List.copyOf(children);
         } catch (NoSuchFileException | NotDirectoryException e) {
             return List.of();
         }

@@ -29,7 +29,7 @@ final class Locality {
 
     /// A call that waits for a processor this much longer than a fetch takes goes to an idle worker. Spark waits as
     /// long.
-    private static final Duration WAIT_MIN = Duration.ofSeconds(3);
+    static final Duration WAIT_MIN = Duration.ofSeconds(3);
 
     /// Half of what the codec can encode, as the size is an estimate.
     private static final long MOVABLE_BYTES_MAX = 128 << 20;
@@ -38,11 +38,16 @@ final class Locality {
 
     /// What lasts from step to step.
     static final class Moves {
+        private final Duration waitMin;
         private long suspendedUntilNanos = System.nanoTime();
         private Duration suspension = Duration.ofSeconds(1);
 
         /// Since when each step has found a worker with more than its share.
         private OptionalLong unevenSinceNanos = OptionalLong.empty();
+
+        Moves(Duration waitMin) {
+            this.waitMin = waitMin;
+        }
 
         private boolean arePossible() {
             return System.nanoTime() - suspendedUntilNanos >= 0;
@@ -102,7 +107,7 @@ final class Locality {
                 objects.stream().filter(each -> !each.isCommon || !mayMove).toList();
         if (local.isEmpty()) {
             return recipe.makesObjects()
-                    ? near(call, withFewest(recipe.step, workers)).localityWait(WAIT_MIN)
+                    ? near(call, withFewest(recipe.step, workers)).localityWait(moves.waitMin)
                     : call;
         }
         long bytes = local.stream().mapToLong(each -> each.location.bytes()).sum();
@@ -113,7 +118,7 @@ final class Locality {
         Duration fetch = Duration.ofSeconds(bytes).dividedBy(BYTES_PER_SECOND);
         NodeId home = homeOf(main, workers, fetch);
         local.forEach(each -> move(each, home));
-        return near(call, home).localityWait(WAIT_MIN.plus(fetch));
+        return near(call, home).localityWait(moves.waitMin.plus(fetch));
     }
 
     private static Call<Object> near(Call<Object> call, NodeId worker) {

@@ -8,6 +8,7 @@ import dev.hypha.core.internal.bridge.MissingInput;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.internal.Launcher;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,7 +50,7 @@ public final class Pipeline implements AutoCloseable {
     private final Holders holders;
     private final Lineage lineage;
     private final SecondCopies copies;
-    private final Locality.Moves moves = new Locality.Moves();
+    private final Locality.Moves moves;
     private final ReentrantLock lock = new ReentrantLock();
 
     /// One for each step that runs within the handler of another. They last, and so do their windows and files.
@@ -77,8 +78,10 @@ public final class Pipeline implements AutoCloseable {
         void accept(T input, R result) throws E, InterruptedException;
     }
 
-    private Pipeline(DistributedRuntime runtime) {
+    /// @param localityWait how long a call waits at its values before an idle worker takes it
+    Pipeline(DistributedRuntime runtime, Duration localityWait) {
         this.runtime = runtime;
+        moves = new Locality.Moves(localityWait);
         node = NodeBridge.of(runtime);
         holders = new Holders(node);
         lineage = new Lineage(holders);
@@ -90,7 +93,7 @@ public final class Pipeline implements AutoCloseable {
     /// @param runtime one of Hypha's runtimes
     /// @return the pipeline, to be closed before the runtime
     public static Pipeline on(DistributedRuntime runtime) {
-        return new Pipeline(runtime);
+        return new Pipeline(runtime, Locality.WAIT_MIN);
     }
 
     /// Stores each result in a folder, so that a later run continues where this one has stopped, as with

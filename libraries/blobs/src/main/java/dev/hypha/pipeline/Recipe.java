@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class Recipe {
     /// The number of its step.
     final long step;
+
+    /// Those of the context propagators when it was first spawned.
+    final SortedMap<String, String> propagated;
 
     /// The values that it has made, by their places in its result.
     final Map<List<?>, Value> outputs = new LinkedHashMap<>();
@@ -44,8 +48,10 @@ final class Recipe {
             Task.Position position,
             Call<Object> given,
             ValueCodec codec,
+            SortedMap<String, String> propagated,
             Function<String, Optional<Source>> finding) {
         this.step = step;
+        this.propagated = propagated;
         title = new CallTitle(given, position);
         Object arguments = copyOfArguments(given, codec);
         if (given.function().declaredOptions().hasKeptArguments()) {

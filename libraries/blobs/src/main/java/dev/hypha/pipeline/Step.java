@@ -10,10 +10,10 @@ import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
 import dev.hypha.RetryPolicy;
 import dev.hypha.RetryRules;
+import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.MissingInput;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.NeedResources;
-import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.AbstractCollection;
@@ -23,8 +23,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One step of a pipeline: spawns a call for each input in a scope, and hands on the results in order. Calls that make
@@ -85,6 +87,7 @@ final class Step<T> {
     private long elementsRead;
     private int unfinished;
     private long copiedNanos = System.nanoTime();
+    private SortedMap<String, String> propagated = Collections.emptySortedMap();
     private boolean isStopping;
 
     Step(
@@ -112,11 +115,13 @@ final class Step<T> {
     <R, E extends Exception> void run(Pipeline.Handler<? super T, ? super R, E> handler)
             throws E, InterruptedException {
         context.lineage.stepBegins(open);
-        try (StepProgress progress = new StepProgress(context.scope, inputs.total(), context.showsProgress)) {
+        try (StepProgress progress = new StepProgress(context, number, inputs.total())) {
             do {
-                outcomes = context.scope.eachInput(new Tasks(), this::callOf).iterator();
-                while (outcomes.hasNext()) {
-                    InputOutcome<Task, Object> ended = outcomes.next();
+                outcomes = context.scope
+                        .eachInput(new Tasks(), task -> callOf(task, progress))
+                        .iterator();
+                while (spawning(outcomes::hasNext)) {
+                    InputOutcome<Task, Object> ended = spawning(outcomes::next);
                     ended(ended.input(), ended.outcome(), progress);
                     if (results.mustCommit()) {
                         var _ = repeatStale(progress);
@@ -223,8 +228,14 @@ final class Step<T> {
         Task.Position position = new Task.Position(elementsRead, inputs.sizeOf(input));
         @Nullable Recipe recipe = null;
         if (call.function().declaredOptions().hasKeptValues()) {
-            ValueCodec codec = context.node.calls().valuesOf(call.function());
-            recipe = new Recipe(number, position, call, codec, context.lineage::find);
+            CallHost node = context.node.calls();
+            recipe = new Recipe(
+                    number,
+                    position,
+                    call,
+                    node.valuesOf(call.function()),
+                    node.propagators().capture(),
+                    context.lineage::find);
             open.add(recipe);
         }
         elementsRead += position.count();
@@ -234,10 +245,17 @@ final class Step<T> {
         return task;
     }
 
-    private Call<Object> callOf(Task task) {
+    /// The scope spawns each call right after [#callOf].
+    private <V> V spawning(Supplier<V> loop) {
+        return context.node.calls().propagators().spawningKept(() -> propagated, loop);
+    }
+
+    private Call<Object> callOf(Task task, StepProgress progress) {
+        progress.spawning(task);
         Call<Object> call = task.call;
         if (task.recipe != null) {
             task.recipe.inputs().forEach(Value::use);
+            propagated = task.recipe.propagated;
             task.version = task.recipe.versionOfInputs();
             call = locality.place(task.recipe.call(), task.recipe);
         }
@@ -285,6 +303,7 @@ final class Step<T> {
         inputs.ended(task.input);
         progress.count(task, 1);
         if (outcome instanceof Outcome.Failed<Object>(var _, var failure)) {
+            task.shown.ifPresent(it -> it.fail(failure));
             if (onFailure == OnFailure.CANCEL) {
                 progress.keep(task, failure);
                 progress.throwIfFailed();

@@ -6,13 +6,17 @@ import dev.hypha.InputOutcome;
 import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
 import dev.hypha.ProgressLine;
+import dev.hypha.core.internal.bridge.Batch;
+import dev.hypha.core.internal.bridge.BatchCall;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the inputs of a step for its progress line, and collects those that fail.
+/// Counts the inputs of a step for its progress line and the console, and collects those that fail.
 final class StepProgress implements AutoCloseable {
     private static final int FAILURES_KEPT = 10_000;
     private static final int FAILURES_NAMED = 5;
@@ -25,15 +29,17 @@ final class StepProgress implements AutoCloseable {
     private final List<InputOutcome<?, ?>> failures = new ArrayList<>();
     private final List<String> names = new ArrayList<>();
     private final @Nullable ProgressLine line;
+    private final Optional<Batch> batch;
     private @Nullable CallFailedException first;
     private volatile int inputsPerCall = 1;
 
     /// @param total 0 if it is not known
-    StepProgress(JoinScope<?> scope, long total, boolean isShown) {
-        this.scope = scope;
+    StepProgress(Step.Context context, long step, long total) {
+        this.scope = context.scope();
         this.total = total;
         this.rememberedBefore = scope.remembered();
-        this.line = isShown ? ProgressLine.ofStep(this::state) : null;
+        this.line = context.showsProgress() ? ProgressLine.ofStep(this::state) : null;
+        this.batch = context.node().batches().map(board -> board.ofStep(step, this::state));
     }
 
     private ProgressLine.Calls state() {
@@ -46,10 +52,27 @@ final class StepProgress implements AutoCloseable {
                 scope.running());
     }
 
+    /// Called just before each call of a task is spawned.
+    void spawning(Task task) {
+        if (batch.isPresent()) {
+            Supplier<String> name = task.hasInput()
+                    ? new CallTitle(task.call, task.position)::input
+                    : madeAgain(Objects.requireNonNull(task.recipe).title());
+            task.shown = Optional.of(batch.get().add(task.call, name));
+        }
+    }
+
+    private static Supplier<String> madeAgain(CallTitle title) {
+        return () -> "a lost result of " + title;
+    }
+
     /// @param sign -1 if a task runs again
     void count(Task task, int sign) {
         int inputs = task.position.count();
         (task.hasFailed ? failed : succeeded).addAndGet((long) sign * inputs);
+        if (task.hasFailed && sign < 0) {
+            task.shown.ifPresent(BatchCall::repeat);
+        }
         if (inputs > inputsPerCall) {
             inputsPerCall = inputs;
         }
@@ -90,5 +113,6 @@ final class StepProgress implements AutoCloseable {
     @Override
     public void close() {
         Optional.ofNullable(line).ifPresent(ProgressLine::close);
+        batch.ifPresent(Batch::end);
     }
 }

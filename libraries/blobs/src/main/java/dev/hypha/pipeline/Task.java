@@ -1,10 +1,13 @@
 package dev.hypha.pipeline;
 
 import dev.hypha.Call;
+import dev.hypha.core.internal.bridge.BatchCall;
+import dev.hypha.core.internal.bridge.BatchInput;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// One call of a step, through all the times that it is spawned: for one of its inputs, or to make a value again.
-final class Task {
+final class Task implements BatchInput {
     private static final long NO_INPUT = -1;
 
     /// Which of the user's inputs a call has: one, or those of a chunk.
@@ -41,6 +44,9 @@ final class Task {
 
     boolean hasFailed;
 
+    /// Its latest call, if a console shows the step.
+    Optional<BatchCall> shown = Optional.empty();
+
     Task(long index, Position position, @Nullable Object input, Call<Object> call, @Nullable Recipe recipe) {
         this.index = index;
         this.position = position;
@@ -64,6 +70,11 @@ final class Task {
     /// Whether buckets that it has read have come out differently since.
     boolean isStale() {
         return recipe != null && recipe.readsBuckets() && version != recipe.versionOfInputs();
+    }
+
+    @Override
+    public Optional<BatchCall> batchCall() {
+        return shown;
     }
 
     String name() {

@@ -45,7 +45,10 @@ class CommonFolderTest extends FileFixture {
     }
 
     private ClusterRuntime start(ClusterSetup more) {
-        nodes = Nodes.start(2, folder, ", common-folders: ['" + common + "']", more);
+        nodes = Nodes.start(2, folder, ", common-folders: ['" + common + "']", (name, node) -> {
+            Nodes.PATIENT.configure(name, node);
+            more.configure(name, node);
+        });
         return nodes.cluster().client();
     }
 
@@ -83,10 +86,8 @@ class CommonFolderTest extends FileFixture {
         DataFile link = DataFile.of(Files.createSymbolicLink(common.resolve("link"), outside.path()));
         ClusterRuntime client = start();
 
-        assertEquals(
-                7,
-                client.spawn(StudioCalls.sizes(text("common/model", "four"), outside))
-                        .join());
+        // On one worker, because a call that moves to another takes its files along.
+        assertEquals(7, nodes.run("node-1", StudioCalls.sizes(text("common/model", "four"), outside)));
         assertEquals(3, travelledBytes());
         assertFalse(client.spawn(StudioCalls.pathOf(link)).join().startsWith(common.toString()));
     }

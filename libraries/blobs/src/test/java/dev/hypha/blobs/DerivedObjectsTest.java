@@ -54,7 +54,7 @@ class DerivedObjectsTest {
 
     @Test
     void eachWorkerBuildsOneObjectAndClosesItAfterTheShareAndItsLastCall(@TempDir Path folder) throws Exception {
-        try (Nodes nodes = Nodes.start(2, folder, "")) {
+        try (Nodes nodes = Nodes.start(2, folder, "", Nodes.PATIENT)) {
             Share<String> weights = nodes.sharing().put("four");
             Call<Integer> quick = DerivedObjectsTestCalls.predict(weights.ref(), false);
             nodes.assertFails("node-1", quick, "the licence server is away");

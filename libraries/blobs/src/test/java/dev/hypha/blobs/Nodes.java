@@ -10,6 +10,7 @@ import dev.hypha.Placement;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.core.NodeOptions;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.membership.MembershipOptions;
 import dev.hypha.testkit.cluster.ClusterSetup;
 import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
@@ -22,6 +23,9 @@ import java.util.Map;
 
 /// A cluster whose workers have one slot and a folder each.
 record Nodes(TestCluster cluster, Path folder) implements AutoCloseable {
+    /// For tests that count calls or bytes, and lose no node. A test cluster takes a short stall for a death.
+    static final ClusterSetup PATIENT = (_, node) -> node.membership(MembershipOptions.DEFAULT);
+
     /// @param keys further keys of the section, each after a comma
     static Nodes start(int workers, Path folder, String keys) {
         return start(workers, folder, keys, new ClusterSetup.None());

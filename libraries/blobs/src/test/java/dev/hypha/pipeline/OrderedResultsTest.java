@@ -11,6 +11,7 @@ import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.ForyCodec;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class OrderedResultsTest {
@@ -54,7 +55,8 @@ class OrderedResultsTest {
         Bucket<String> bucket = new Bucket<>(0, BucketSources.keyOfName("of another pipeline"));
         Call<Object> call = (Call<Object>) (Call<?>) StepsCalls.lines(bucket);
         Task.Position position = new Task.Position(0, 1);
-        Recipe recipe = new Recipe(1, position, call, new ForyCodec(CatalogueSet.of()), _ -> Optional.empty());
+        Recipe recipe =
+                new Recipe(1, position, call, new ForyCodec(CatalogueSet.of()), new TreeMap<>(), _ -> Optional.empty());
 
         for (int index = 0; index < 2; index++) {
             assertFalse(results.mustCommit());

@@ -5,6 +5,7 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeIncarnation;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.membership.MembershipOptions;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.testkit.cluster.ClusterSetup;
 import dev.hypha.testkit.cluster.ClusterTransport;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +23,17 @@ import java.util.stream.Stream;
 
 /// A cluster whose workers have one processor and a folder each.
 record PipelineCluster(TestCluster nodes, Path folder) implements AutoCloseable {
+    /// Calls avoid a suspected worker, and with the quick times of a test cluster a busy machine is enough for that.
+    private static final MembershipOptions PATIENT =
+            new MembershipOptions(60_000, 50_000, 3, 40, 3, 120_000, 3, 3, 3_000, 100, 3_600_000, 16 * 1024);
+
     /// @param keys further keys of the section `blobs`, each after a comma
     static PipelineCluster start(int workers, Path folder, String keys) {
         ClusterSetup setup = (name, node) -> {
             try {
                 String text = "{cluster: test, blobs: {folder: '" + folder.resolve(name) + "'" + keys + "}}";
                 node.config(ClusterConfig.load(Files.writeString(folder.resolve(name + ".yaml"), text), Map.of()))
+                        .membership(PATIENT)
                         .resource(NeedResources.PROCESSORS, 1);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -53,8 +60,9 @@ record PipelineCluster(TestCluster nodes, Path folder) implements AutoCloseable 
         return sum(workers(), metric);
     }
 
+    /// Its calls stay at their values, however slow the machine is.
     Pipeline pipeline() {
-        return Pipeline.on(nodes.client());
+        return new Pipeline(nodes.client(), Duration.ofHours(1));
     }
 
     /// Kills a worker, and waits until the client has a new one of that name.

@@ -88,7 +88,7 @@ class PlacesTest {
     @Test
     void anIdleWorkerTakesCallsThatWaitLongAtTheirValues() throws Exception {
         try (PipelineCluster cluster = PipelineCluster.start(2, folder, "");
-                Pipeline pipeline = cluster.pipeline()) {
+                Pipeline pipeline = Pipeline.on(cluster.nodes().client())) {
             List<Kept<long[]>> parts = load(pipeline, 6);
             Steps.watch((_, node) -> {
                 if (node.name().equals("node-1")) {
@@ -164,7 +164,7 @@ class PlacesTest {
 
     @Test
     void valuesOutlastTheGraceWhileThePipelineIsOpenAndEndAfterAKilledCaller() throws Exception {
-        try (PipelineCluster cluster = PipelineCluster.start(2, folder, ", grace: 3s");
+        try (PipelineCluster cluster = PipelineCluster.start(2, folder, ", grace: 10s");
                 Pipeline pipeline = Pipeline.on(cluster.nodes().runtime("node-2"))) {
             List<Kept<long[]>> parts = load(pipeline, 4);
             List<Bucket<String>> buckets = pipeline.shuffle(upTo(2), part -> StepsCalls.split(part, 10, 2));

@@ -37,7 +37,7 @@ public final class RowFields {
     /// @throws IllegalArgumentException if a quote is not closed, or text follows it
     public List<String> split(byte[] bytes, int from, int length) {
         if (!row.load(bytes, from, length)) {
-            return List.of();
+            return new ArrayList<>();
         }
         if (row.hasStrayQuote()) {
             throw new IllegalArgumentException(

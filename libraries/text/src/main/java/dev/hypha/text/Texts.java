@@ -11,14 +11,18 @@ final class Texts {
     private static final Charset WESTERN = Charset.forName("windows-1252");
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\])|\"(\")");
     private static final int SHOWN_MAX = 80;
+    private static final char REPLACEMENT = 0xFFFD;
 
     private Texts() {}
 
     /// Returns a field of a text in UTF-8.
     static String exact(RowBuffer row, int field) throws CharacterCodingException {
-        ByteBuffer bytes = ByteBuffer.wrap(row.bytes(), row.begin(field), row.end(field) - row.begin(field));
-        return unquoted(
-                row, field, StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
+        int length = row.end(field) - row.begin(field);
+        String text = new String(row.bytes(), row.begin(field), length, StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT) >= 0) { // a decoder is slower, but tells this character from invalid bytes
+            var _ = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(row.bytes(), row.begin(field), length));
+        }
+        return unquoted(row, field, text);
     }
 
     /// Returns a field for messages and names, where a wrong letter does no harm.

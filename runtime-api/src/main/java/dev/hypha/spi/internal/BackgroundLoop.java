@@ -6,7 +6,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /// Repeats a round of work on a thread of its own, until it is closed. If a round throws, the loop waits for a second
-/// and goes on. It logs the first of a series of such failures, and needs SLF4J only then. Thread safe.
+/// and goes on. It logs such failures as a [FailureSeries], and needs SLF4J only then. Thread safe.
 public final class BackgroundLoop implements AutoCloseable {
     /// The pause by which a round ends the loop.
     public static final Duration END = ChronoUnit.FOREVER.getDuration();
@@ -17,9 +17,9 @@ public final class BackgroundLoop implements AutoCloseable {
     private final Thread thread;
     private final ErrorGuard guard;
     private final Semaphore wakeUps = new Semaphore(0);
+    private final FailureSeries failures = new FailureSeries();
     private volatile boolean isClosed;
     private Duration pause = Duration.ZERO;
-    private Class<?> loggedFailure = Void.class;
 
     /// One round of the work.
     @FunctionalInterface
@@ -75,9 +75,10 @@ public final class BackgroundLoop implements AutoCloseable {
     }
 
     private Duration runRound() throws InterruptedException {
+        long begun = System.nanoTime();
         try {
             Duration next = round.run();
-            loggedFailure = Void.class;
+            failures.end();
             return next;
         } catch (InterruptedException e) {
             throw e;
@@ -89,8 +90,7 @@ public final class BackgroundLoop implements AutoCloseable {
                 // The pause comes first, as owners often close what the round uses just before they close the loop.
                 Thread.sleep(AFTER_FAILURE);
                 BugRecord.caught("a round has failed", e);
-                if (loggedFailure != e.getClass()) {
-                    loggedFailure = e.getClass();
+                if (failures.isNew(e, Duration.ofNanos(System.nanoTime() - begun))) {
                     NodeLog.of(BackgroundLoop.class).warn("{} has failed, and tries again", thread.getName(), e);
                 }
             }

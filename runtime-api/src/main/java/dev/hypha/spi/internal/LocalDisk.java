@@ -38,10 +38,14 @@ public final class LocalDisk {
     }
 
     /// The room in a folder for temporary files. A pod is evicted at its own limit, which its disk does not show.
+    /// That counts only below the [#defaultFolder], as any other folder may be a volume without it.
     public static long freeBytes(Path folder) {
         long onDisk = folder.toFile().getUsableSpace();
         @Nullable Long granted = Long.getLong(Launcher.GRANTED_DISK);
-        return granted == null ? onDisk : Math.clamp(granted - usedBytes(), 0, onDisk);
+        return granted == null
+                        || !folder.toAbsolutePath().startsWith(defaultFolder().toAbsolutePath())
+                ? onDisk
+                : Math.clamp(granted - usedBytes(), 0, onDisk);
     }
 
     private static synchronized long usedBytes() {

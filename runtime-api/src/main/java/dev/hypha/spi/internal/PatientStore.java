@@ -15,6 +15,7 @@ public final class PatientStore {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private static volatile ObjectStore.@Nullable Provider provider;
+    private static volatile @Nullable Thread exiting;
     private static @Nullable ObjectStore answering;
     private static OptionalLong awaySinceNanos = OptionalLong.empty();
 
@@ -42,7 +43,24 @@ public final class PatientStore {
         return known.get();
     }
 
+    /// Gives other threads no more answers, in a JVM that is about to halt. This one deletes objects that they still
+    /// use, and a program must not take that for a failure of its calls.
+    public static void reserveUntilExit() {
+        exiting = Thread.currentThread();
+    }
+
     public static <T> T ask(Question<T> question) throws IOException {
+        try {
+            return askPatiently(question);
+        } finally {
+            @Nullable Thread last = exiting;
+            if (last != null && !last.equals(Thread.currentThread())) {
+                pause(PATIENCE);
+            }
+        }
+    }
+
+    private static <T> T askPatiently(Question<T> question) throws IOException {
         while (true) {
             ObjectStore store = store();
             try {
@@ -53,7 +71,7 @@ public final class PatientStore {
                 if (e.kind() != ObjectStoreException.Kind.UNAVAILABLE || !waitsFor(store, e)) {
                     throw e;
                 }
-                pause();
+                pause(PAUSE);
             }
         }
     }
@@ -81,9 +99,9 @@ public final class PatientStore {
         return System.nanoTime() - awaySinceNanos.getAsLong() < PATIENCE.toNanos();
     }
 
-    private static void pause() throws InterruptedIOException {
+    private static void pause(Duration time) throws InterruptedIOException {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for the store");

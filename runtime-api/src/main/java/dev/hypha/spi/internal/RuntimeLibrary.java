@@ -45,6 +45,10 @@ public final class RuntimeLibrary implements Library {
                 "parents",
                 "timeline",
                 "ended",
+                "failed-calls",
+                "failed-call",
+                "unseen-failures",
+                "latest-attempts",
                 "past")) {
             all.add(operation(question, Needs.READ_STATE));
         }

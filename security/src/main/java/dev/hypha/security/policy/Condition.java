@@ -18,6 +18,7 @@ enum Condition {
     SIGNALS("signals"),
     STEP_OF("only-as-step-of"),
     PATHS("paths"),
+    SHOWS("shows"),
 
     /// Each rule of a policy with a version has it.
     VERSION("version");
@@ -76,6 +77,7 @@ enum Condition {
         return (owners.isEmpty() || hasOwner(owners, access, details.owner(), denies))
                 && (workflows.isEmpty() || matches(workflows, details.workflow()))
                 && covers(SIGNALS.valuesIn(entries), details.signal(), denies)
+                && covers(SHOWS.valuesIn(entries), details.shown(), denies)
                 && (covers(folders, path, denies) || (denies && isAbove(path, folders)));
     }
 
@@ -93,7 +95,7 @@ enum Condition {
         return false;
     }
 
-    /// Only a rule that lists signals or paths allows one. A rule that denies a function denies these with it.
+    /// Only a rule that lists signals, paths or values allows one. A rule that denies a function denies these with it.
     private static boolean covers(List<Glob> patterns, Optional<String> asked, boolean denies) {
         return patterns.isEmpty() ? denies || asked.isEmpty() : matches(patterns, asked);
     }

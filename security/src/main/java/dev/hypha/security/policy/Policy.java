@@ -102,7 +102,7 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
         return rules.stream().mapToInt(Rule::version).max().orElse(1);
     }
 
-    /// Whether a rule has a version, `owners`, `signals`, `only-as-step-of` or `paths`.
+    /// Whether a rule has a version, `owners`, `signals`, `only-as-step-of`, `paths` or `shows`.
     ///
     /// @return false if releases before those fields can read the policy
     public boolean hasConditions() {
@@ -251,6 +251,14 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
         /// @return this
         public Scope paths(String... patterns) {
             return narrow(Condition.PATHS, patterns);
+        }
+
+        /// Makes it a rule about seeing the values of durable calls of its functions, and not about calling these.
+        ///
+        /// @param parts `arguments`, `result`, or both
+        /// @return this
+        public Scope shows(String... parts) {
+            return narrow(Condition.SHOWS, parts);
         }
 
         private Scope narrow(Condition condition, String... patterns) {

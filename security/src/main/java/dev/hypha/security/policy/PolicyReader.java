@@ -33,7 +33,8 @@ final class PolicyReader {
             Condition.OWNERS.key(),
             Condition.SIGNALS.key(),
             Condition.STEP_OF.key(),
-            Condition.PATHS.key());
+            Condition.PATHS.key(),
+            Condition.SHOWS.key());
     private static final String FUNCTION_FORMS = "the name of a function, or a pattern such as shop.Orders.*";
     private static final String PRINCIPAL_FORMS =
             "an identity such as spiffe://shop/node/worker-1, a pattern such as" + " spiffe://shop/node/*, or *";
@@ -161,7 +162,7 @@ final class PolicyReader {
                             text.equals(Condition.SELF) ? text : principal(text).text())));
         }
 
-        List<Condition> kinds = Stream.of(Condition.SIGNALS, Condition.STEP_OF, Condition.PATHS)
+        List<Condition> kinds = Stream.of(Condition.SIGNALS, Condition.STEP_OF, Condition.PATHS, Condition.SHOWS)
                 .filter(each -> fields.containsKey(each.key()))
                 .toList();
         for (Condition each : kinds) {

@@ -51,6 +51,7 @@ final class PolicyReview {
         found.addAll(ofCondition(rule, Condition.STEP_OF, FunctionPatterns::flaw));
         found.addAll(ofCondition(rule, Condition.SIGNALS, PolicyReview::ofSignal));
         found.addAll(ofCondition(rule, Condition.PATHS, PolicyReview::ofPath));
+        found.addAll(ofCondition(rule, Condition.SHOWS, PolicyReview::ofShown));
         List<Requirement> selector = rule.nodes().requirements();
         selector.stream()
                 .flatMap(each -> contradiction(each, selector).stream())
@@ -72,6 +73,12 @@ final class PolicyReview {
 
     private static Optional<Flaw> ofSignal(Glob pattern) {
         return pattern.text().startsWith("!") ? Optional.of(Flaw.NEGATED) : Optional.empty();
+    }
+
+    private static Optional<Flaw> ofShown(Glob pattern) {
+        return pattern.matches("arguments") || pattern.matches("result")
+                ? Optional.empty()
+                : Optional.of(Flaw.useless("only arguments and result can be shown; write one of these words"));
     }
 
     private static Optional<Flaw> ofPath(Glob pattern) {

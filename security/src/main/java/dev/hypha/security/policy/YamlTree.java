@@ -60,7 +60,7 @@ final class YamlTree {
     Map<String, Entry> mapping(Entry entry) {
         if (!(entry.node instanceof MappingNode mapping)) {
             problem(entry, "must be keys and values");
-            return Map.of();
+            return new LinkedHashMap<>();
         }
         Map<String, Entry> fields = new LinkedHashMap<>();
         for (NodeTuple each : mapping.getValue()) {
@@ -89,7 +89,7 @@ final class YamlTree {
         for (Node each : sequence.getValue()) {
             items.add(at(entry.path + "[" + (items.size() + 1) + "]", each, each));
         }
-        return items;
+        return List.copyOf(items);
     }
 
     /// A string that is not blank.

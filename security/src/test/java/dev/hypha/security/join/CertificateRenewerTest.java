@@ -69,15 +69,22 @@ class CertificateRenewerTest {
         server.close();
     }
 
-    @Test
-    void itRenewsBetweenTwoThirdsOfTheLifeAndATenthLater() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 0.999_999})
+    void itRenewsBetweenTwoThirdsOfTheLifeAndATenthLater(double jitter) throws InterruptedException {
         BigInteger first = serial();
-        try (CertificateRenewer renewer = renewer()) {
+        SecureRandom random = new SecureRandom() {
+            @Override
+            public double nextDouble() {
+                return jitter;
+            }
+        };
+        try (CertificateRenewer renewer = new CertificateRenewer(folder, address(), NONE, () -> now, random)) {
             now = now.plus(LIFE.multipliedBy(2).dividedBy(3)).minus(HOUR);
             Duration wait = renewer.step();
             assertEquals(first, serial());
             assertTrue(wait.isPositive() && wait.compareTo(HOUR) <= 0, wait.toString());
-            now = now.plus(LIFE.dividedBy(10)).plus(Duration.ofMinutes(20));
+            now = now.plus(LIFE.dividedBy(10)).plus(HOUR);
             assertEquals(HOUR, renewer.step());
             assertNotEquals(first, serial());
             assertEquals(now.plus(LIFE), end());

@@ -65,6 +65,10 @@ abstract class BatchesSuite extends ContractSuite {
         Probe probe = probe();
         var _ = many(PROCESSORS, _ -> spawnOn(cluster, worker, call.apply(probe)));
         probe.await("computes", PROCESSORS);
+        // A call that lacks a carrier thread also times out as queued. The node adds one once it counts these.
+        Probe carrier = probe();
+        Thread.startVirtualThread(() -> carrier.mark("runs"));
+        carrier.await("runs", 1);
         awaitQueue(cluster, worker, call.apply(probe));
         return probe;
     }

@@ -153,7 +153,7 @@ public abstract class SealedStore implements CheckpointStore {
     public final Map<CheckpointKey, ByteBuffer> loadAll(Collection<CheckpointKey> keys) {
         checkOpen();
         if (keys.isEmpty()) {
-            return Map.of();
+            return new LinkedHashMap<>();
         }
         Map<CheckpointKey, ByteBuffer> found =
                 loadSealed(keys.stream().distinct().toList());

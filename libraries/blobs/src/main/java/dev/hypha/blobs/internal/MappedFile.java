@@ -38,6 +38,7 @@ final class MappedFile {
         }
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // the arena is closed when its last holder has gone
     MappedFile(Path file) throws IOException {
         this.file = file;
         this.forCalls = Mapping.of(file, UNMAPS_AT_ONCE ? Arena.ofShared() : Arena.ofAuto());

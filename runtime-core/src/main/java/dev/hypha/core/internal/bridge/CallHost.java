@@ -3,6 +3,7 @@ package dev.hypha.core.internal.bridge;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.Placement;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.FunctionDescriptor;
@@ -35,9 +36,21 @@ public interface CallHost {
     /// The functions that the node can run: those that are static, or have an object bound.
     List<FunctionDescriptor<?, ?>> runnable();
 
-    /// How many calls of a function and placement would start at once. None while the node holds calls, leaves, or
-    /// is fenced or cordoned against them.
+    /// How many calls of a function and placement would start at once. None while the node leaves, or is fenced
+    /// or cordoned against them.
     int room(FunctionDescriptor<?, ?> function, Placement placement);
+
+    /// Whether the node holds the calls of other nodes, until its program accepts them.
+    boolean holdsCalls();
+
+    /// The object that the node's program has bound for a class.
+    <T> Optional<T> bound(Class<T> type);
+
+    /// What a call would take from this thread if it were spawned.
+    CallerContext contextFor(Call<?> call);
+
+    /// The context propagators of the node.
+    Propagators propagators();
 
     /// Whether the node's labels and taints allow a placement, whatever its load.
     boolean admits(Placement placement);

@@ -19,8 +19,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// One thread keeps trying to allocate as much as an answer needs. The one that watches it allocates nothing.
 public final class FullHeapExit {
+    /// Part of the warning of a process that still finds memory, but may be too slow to answer.
+    public static final String MOSTLY_COLLECTS = "spends most of its time collecting garbage";
+
+    /// Part of the last line of a process. Its end needs a pause between two collections, and so may follow late.
+    public static final String STAYS_FULL = "stays full and it does little but collect garbage";
+
     /// Shorter than a suspicion, so that the process is gone before it is declared dead.
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /// How long the end waits for its message.
+    private static final long MESSAGE_NANOS = PATIENCE.toNanos();
 
     private static final int LOOKS_PER_PATIENCE = 10;
     private static final int PROBE_BYTES = 16 << 10;
@@ -30,19 +39,26 @@ public final class FullHeapExit {
 
     private static final int PAUSED_PERIODS_MAX = 6;
     private static final double PAUSED_SHARE = 0.9;
+    private static final double WARNING_SHARE = 0.75;
 
     private final long patienceNanos;
     private final int exitCode;
     private final byte[] message;
+    private final byte[] warning;
     private final FileOutputStream errors = new FileOutputStream(FileDescriptor.err);
 
     /// Writes the message, so that a log that nobody reads does not prevent the exit.
-    private final Thread writer = thread("hypha-heap-message").unstarted(this::write);
+    private final Thread writer = thread("hypha-heap-message").unstarted(this::report);
 
     /// The last allocation that has succeeded, until the watch has seen it.
     private volatile byte @Nullable [] probe;
 
     private volatile boolean exits;
+    private volatile boolean mostlyCollects;
+
+    /// Whether the present series of such periods has had its warning.
+    private volatile boolean hasWarned;
+
     private boolean endsWhenSlow;
     private int pausedPeriods;
     private int failedLooks;
@@ -59,7 +75,11 @@ public final class FullHeapExit {
         this.exitCode = exitCode;
         this.message = ("HYP-RUN-009 " + what + " ends, as its heap of "
                         + (Runtime.getRuntime().maxMemory() >> 20)
-                        + " MB stays full and it does little but collect garbage; " + remedy + System.lineSeparator())
+                        + " MB " + STAYS_FULL + "; " + remedy + System.lineSeparator())
+                .getBytes(UTF_8);
+        this.warning = ("HYP-RUN-009 " + what + " " + MOSTLY_COLLECTS + ", as its heap of "
+                        + (Runtime.getRuntime().maxMemory() >> 20) + " MB is nearly full; " + remedy
+                        + System.lineSeparator())
                 .getBytes(UTF_8);
     }
 
@@ -106,11 +126,22 @@ public final class FullHeapExit {
                 exits = true;
             } else if (period.elapsedNanos() >= patienceNanos) {
                 exits = endsWhenSlow && isTooSlow(period.pausedNanos(), period.elapsedNanos());
+                mostlyCollects = period.collections() >= LOOKS_PER_PATIENCE
+                        && period.pausedNanos() > WARNING_SHARE * period.elapsedNanos();
+                if (mostlyCollects != hasWarned) {
+                    LockSupport.unpark(writer);
+                }
                 period.set();
             }
         }
+        exit();
+    }
+
+    /// Ends the process, for a thread that has found the heap full itself. Needs [#start], and allocates nothing.
+    public void exit() {
+        exits = true;
         LockSupport.unpark(writer);
-        LockSupport.parkNanos(patienceNanos);
+        LockSupport.parkNanos(MESSAGE_NANOS);
         Runtime.getRuntime().halt(exitCode);
     }
 
@@ -130,17 +161,28 @@ public final class FullHeapExit {
         return pausedPeriods >= PAUSED_PERIODS_MAX;
     }
 
-    private void write() {
+    private void report() {
         prepareHalt();
         while (!exits) {
             LockSupport.park();
+            boolean collects = mostlyCollects;
+            if (collects && !hasWarned && !exits) {
+                write(warning);
+            }
+            hasWarned = collects;
         }
         try {
-            errors.write(message);
-        } catch (IOException e) {
-            // The exit code says it too.
+            write(message);
         } finally {
             Runtime.getRuntime().halt(exitCode);
+        }
+    }
+
+    private void write(byte[] line) {
+        try {
+            errors.write(line);
+        } catch (IOException e) {
+            // The exit code says it too.
         }
     }
 

@@ -127,6 +127,12 @@ public interface NodeBridge {
     /// Whether [#checkValues] was called.
     boolean checksValues();
 
+    /// Lets the scopes and steps that begin from now on appear on a board, which must also be a listener of the node.
+    void showBatches(BatchBoard board);
+
+    /// The board of [#showBatches].
+    Optional<BatchBoard> batches();
+
     /// Sets what the node passes before it uses other nodes.
     void peerGate(Optional<PeerGate> gate);
 

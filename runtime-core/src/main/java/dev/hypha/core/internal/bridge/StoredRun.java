@@ -4,6 +4,7 @@ import dev.hypha.Outcome;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.TraceContext;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,9 @@ public interface StoredRun {
     default Optional<String> workflow() {
         return Optional.empty();
     }
+
+    /// What it has taken from the thread that submitted it.
+    CallerContext callerContext();
 
     /// The number of the attempt, from 1.
     int attempt();
@@ -42,6 +46,15 @@ public interface StoredRun {
 
     /// Receives the outcome, once. Must not block.
     void ended(Outcome<?> outcome);
+
+    /// What it waits for in the store now, as words that continue "it".
+    Optional<String> waitsFor();
+
+    /// The time that it has spent in such waits, including the current one.
+    Duration waited();
+
+    /// Whether it ends only to leave memory, whatever its function makes of that.
+    boolean isSuspended();
 
     /// Stops a run. Its methods return at once, and do nothing if it has ended.
     interface Control {

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 /// its output, so what a call makes of its programs from then on says nothing about its input. Thread safe.
 public final class JobSignal {
     /// How much later than a program this JVM may learn of the signal.
-    private static final long DELAY_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long DELAY_NANOS = Duration.ofMillis(Long.getLong("hypha.run.signal-delay-millis", 500))
+            .toNanos();
 
     private final CountDownLatch arrival = new CountDownLatch(1);
     private volatile long arrivedNanos;

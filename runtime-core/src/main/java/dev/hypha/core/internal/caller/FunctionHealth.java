@@ -49,6 +49,9 @@ public final class FunctionHealth {
         boolean lacksProgram;
         boolean avoided;
 
+        /// Whether calls have failed on all other nodes since its own last failure. Then any call may be its trial.
+        boolean isLastResort;
+
         boolean isSkipped() {
             return inRow >= FAILURES_IN_ROW || lacksProgram;
         }
@@ -88,6 +91,7 @@ public final class FunctionHealth {
         there.inRow++;
         there.lastFailure = failure;
         there.lastMillis = nowMillis;
+        there.isLastResort = false;
         if (there.inRow == FAILURES_IN_ROW) {
             there.sinceSequence = sequence;
             there.nextTrialMillis = nowMillis + there.pauseMillis;
@@ -101,6 +105,7 @@ public final class FunctionHealth {
         if (there.isSkipped() && others.stream().allMatch(failing::containsKey)) {
             // It fails everywhere. What is proven stays, or a few bad inputs would clear a broken node.
             failing.values().removeIf(each -> !each.avoided);
+            failing.values().forEach(each -> each.isLastResort = true);
         }
     }
 
@@ -136,11 +141,14 @@ public final class FunctionHealth {
 
     /// The nodes that should get no call now.
     ///
-    /// @param mayRepeat whether the call can run again if it fails. No other call is the trial of an avoided node
+    /// @param mayRepeat whether the call can run again if it fails. Any other call is the trial of an avoided node
+    ///     only if the function fails on all nodes
     public Set<NodeId> skipped(long nowMillis, boolean mayRepeat) {
         Set<NodeId> skipped = new HashSet<>();
         failing.forEach((node, each) -> {
-            if (each.isSkipped() && (nowMillis - each.nextTrialMillis < 0 || (each.isBroken() && !mayRepeat))) {
+            if (each.isSkipped()
+                    && (nowMillis - each.nextTrialMillis < 0
+                            || (each.isBroken() && !mayRepeat && !each.isLastResort))) {
                 skipped.add(node);
             }
         });

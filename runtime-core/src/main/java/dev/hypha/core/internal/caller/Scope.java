@@ -11,9 +11,12 @@ import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Progress;
+import dev.hypha.core.internal.bridge.BatchBoard;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.remember.RememberedResults;
 import dev.hypha.core.internal.remember.ResultHome;
 import dev.hypha.core.internal.support.TimeLimit;
+import dev.hypha.spi.internal.progress.CountedScope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +37,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A scope of a node: spawns calls, and reads their outcomes from [ScopeCalls].
-public final class Scope<R> implements JoinScope<R> {
+public final class Scope<R> implements JoinScope<R>, CountedScope {
     private static final String CLOSED = "the scope is cancelled or closed and spawns no more";
 
     private final DistributedRuntime node;
@@ -46,6 +49,8 @@ public final class Scope<R> implements JoinScope<R> {
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
     private final UnsavedResults files = new UnsavedResults();
+    /// Null unless a console shows the node's batches.
+    private final @Nullable ScopeBatch shown;
     private Spawner<R> spawning;
     private TimeLimit limit = TimeLimit.NONE;
     private boolean awaitsFunctions = true;
@@ -74,12 +79,17 @@ public final class Scope<R> implements JoinScope<R> {
         this.awaitPeers = awaitPeers;
         this.calls = new ScopeCalls<>(window, cancelGrace);
         this.common = calls.new Batch<>();
+        @Nullable BatchBoard board = NodeBridge.of(node).batches().orElse(null);
+        this.shown = board == null ? null : new ScopeBatch(this, board);
     }
 
     @Override
     public JoinHandle<R> spawn(Call<R> call) throws InterruptedException {
         if (!calls.awaitRoom()) {
             throw new IllegalStateException(CLOSED);
+        }
+        if (shown != null) {
+            shown.expectOne();
         }
         return spawnNow(call, call, common);
     }
@@ -96,10 +106,14 @@ public final class Scope<R> implements JoinScope<R> {
     }
 
     private <T> JoinHandle<R> spawnNow(Call<R> call, T input, ScopeCalls<R>.Batch<T> batch) {
-        @Nullable RememberedResults known = results;
-        Handle<R> handle = known == null ? start(call) : findOrSpawn(call, known);
+        Handle<R> handle = shown == null ? handleOf(call) : shown.spawn(call, input, () -> handleOf(call));
         batch.add(input, handle);
         return handle;
+    }
+
+    private Handle<R> handleOf(Call<R> call) {
+        @Nullable RememberedResults known = results;
+        return known == null ? start(call) : findOrSpawn(call, known);
     }
 
     private Handle<R> findOrSpawn(Call<R> call, RememberedResults known) {
@@ -158,6 +172,9 @@ public final class Scope<R> implements JoinScope<R> {
 
     /// Only a collection can be counted without reading it. Inputs that wait for a rate need no more workers.
     private ScopeInputs.Rest restOf(Iterable<?> inputs) {
+        if (shown != null) {
+            shown.expect(inputs);
+        }
         return waitingInputs.new Rest(calls, rate == null && inputs instanceof Collection<?> all ? all.size() : 0);
     }
 
@@ -362,6 +379,13 @@ public final class Scope<R> implements JoinScope<R> {
     }
 
     @Override
+    public void expect(long total) {
+        if (shown != null) {
+            shown.expect(total);
+        }
+    }
+
+    @Override
     public long remembered() {
         return Optional.ofNullable(results).map(RememberedResults::found).orElse(0L);
     }
@@ -393,6 +417,9 @@ public final class Scope<R> implements JoinScope<R> {
     public void close() {
         calls.cancel();
         calls.awaitEnd(awaitsFunctions);
+        if (shown != null) {
+            shown.end();
+        }
         Optional.ofNullable(results).ifPresent(RememberedResults::close);
         files.close();
     }

@@ -1,8 +1,8 @@
 package dev.hypha.core.internal.caller;
 
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.frames.Callers;
-import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.scheduling.TreePlace;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /// @param detachedFrom the task that has detached the call, if any
 /// @param place its place if it is detached
 /// @param priority applies if the call has none of its own
-/// @param logEntries the context of the log
+/// @param callerContext what it takes from the thread
 public record SpawnContext(
         @Nullable Callers callers,
         @Nullable TaskId detachedFrom,
         @Nullable TreePlace place,
         int priority,
-        LogEntries logEntries) {
-    static final SpawnContext NONE = new SpawnContext(null, null, null, 0, LogEntries.NONE);
+        CallerContext callerContext) {
+    static final SpawnContext NONE = new SpawnContext(null, null, null, 0, CallerContext.NONE);
 }

@@ -66,7 +66,7 @@ public final class SpawnExtras {
 
     public void actFor(Callers callers) {
         context = new SpawnContext(
-                callers, context.detachedFrom(), context.place(), context.priority(), context.logEntries());
+                callers, context.detachedFrom(), context.place(), context.priority(), context.callerContext());
     }
 
     public SpawnContext context() {

@@ -2,6 +2,7 @@ package dev.hypha.core.internal.frames;
 
 import dev.hypha.Call;
 import dev.hypha.CallOptions;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.TraceContext;
@@ -52,7 +53,7 @@ public final class SpawnFrame {
             Callers callers,
             @Nullable TraceContext trace,
             @Nullable String name,
-            LogEntries log,
+            CallerContext log,
             @Nullable Checkpoint checkpoint,
             @Nullable TreePlace place) {
         CallOptions options = call.options();
@@ -99,7 +100,7 @@ public final class SpawnFrame {
             Callers callers,
             @Nullable TraceContext trace,
             @Nullable String name,
-            LogEntries log,
+            CallerContext log,
             @Nullable TreePlace place) {
         Demands demands = Demands.of(call.placement());
         out.writeByte((byte) ((demands.rejecting() ? REJECTING : 0)

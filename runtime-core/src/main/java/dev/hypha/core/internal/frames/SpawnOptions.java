@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.frames;
 
 import dev.hypha.CallOptions;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.scheduling.TreePlace;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.WireException;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param callers the identities on whose behalf it is made, including the sender
 /// @param trace the caller's position in a trace, if there is one
 /// @param name the name that the caller gave to the call, if there is one
-/// @param logEntries the entries of the caller's log context
+/// @param callerContext what goes with it from the caller's thread
 /// @param checkpoint the checkpoint of an earlier attempt, if there is one
 /// @param unit the version of the unit in which the call runs; null for the class path
 /// @param timeLimitNanos how long the attempt may run, 0 if the caller sets no limit
@@ -34,7 +35,7 @@ public record SpawnOptions(
         Callers callers,
         @Nullable TraceContext trace,
         @Nullable String name,
-        LogEntries logEntries,
+        CallerContext callerContext,
         @Nullable Checkpoint checkpoint,
         @Nullable String unit,
         long timeLimitNanos,
@@ -44,7 +45,7 @@ public record SpawnOptions(
     /// @param callers the identity at the other end of the connection
     public static SpawnOptions plain(Callers callers) {
         return new SpawnOptions(
-                0, 1, 0, "", false, Demands.NONE, callers, null, null, LogEntries.NONE, null, null, 0, null);
+                0, 1, 0, "", false, Demands.NONE, callers, null, null, CallerContext.NONE, null, null, 0, null);
     }
 
     /// Reads the options that [SpawnFrame#begin] wrote after the number of the task.
@@ -63,7 +64,7 @@ public record SpawnOptions(
         Callers callers = table.direct();
         @Nullable TraceContext trace = null;
         @Nullable String name = null;
-        LogEntries log = LogEntries.NONE;
+        CallerContext log = CallerContext.NONE;
         @Nullable String unit = null;
         long timeLimitNanos = 0;
         @Nullable TreePlace place = null;
@@ -73,7 +74,7 @@ public record SpawnOptions(
             callers = (more & SpawnFrame.CALLERS) != 0 ? table.read(in) : callers;
             trace = (more & SpawnFrame.TRACE) != 0 ? Traces.read(in) : null;
             name = (more & SpawnFrame.NAME) != 0 ? readName(in) : null;
-            log = (more & SpawnFrame.LOG_CONTEXT) != 0 ? LogEntries.read(in) : log;
+            log = (more & SpawnFrame.LOG_CONTEXT) != 0 ? CallerContext.read(in) : log;
             unit = (more & SpawnFrame.UNIT) != 0 ? UnitFrame.readVersion(in) : null;
             timeLimitNanos = (more & SpawnFrame.TIME_LIMIT) != 0 ? readTimeLimit(in) : 0;
             place = (more & SpawnFrame.TREE) != 0 ? readPlace(in) : null;
@@ -108,7 +109,7 @@ public record SpawnOptions(
                 callers,
                 trace,
                 name,
-                logEntries,
+                callerContext,
                 checkpoint,
                 unit,
                 timeLimitNanos,

@@ -13,6 +13,7 @@ public final class SpawnObserver {
     public static final SpawnObserver NONE = new SpawnObserver(CallListener.NONE);
 
     private final CallListener listener;
+    private final boolean isSpeculative;
 
     /// The position of the current attempt in a trace.
     private volatile @Nullable TraceContext trace;
@@ -21,7 +22,22 @@ public final class SpawnObserver {
     private long startNanos;
 
     public SpawnObserver(CallListener listener) {
+        this(listener, false);
+    }
+
+    private SpawnObserver(CallListener listener, boolean isSpeculative) {
         this.listener = listener;
+        this.isSpeculative = isSpeculative;
+    }
+
+    /// The observer of an original or a copy in a scope that speculates.
+    public static SpawnObserver speculative(CallListener listener) {
+        return new SpawnObserver(listener, true);
+    }
+
+    /// Whether another task of the same call may still succeed when this one fails.
+    public boolean isSpeculative() {
+        return isSpeculative;
     }
 
     public void placed(NodeId where, int attempt) {

@@ -93,6 +93,11 @@ final class ProgramClasses {
                 }));
     }
 
+    /// Whether [#own] would find a class. Its archive does not count as own for that.
+    boolean wouldBeOwn(String name) {
+        return placeOf(name).filter(place -> isOwn(name, place)).isPresent();
+    }
+
     static ClassModel parse(String name, Archive place) {
         return PARSER.parse(Archives.unchecked(() -> place.read(name + SUFFIX)));
     }

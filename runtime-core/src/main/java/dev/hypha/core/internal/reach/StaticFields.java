@@ -35,10 +35,11 @@ record StaticFields(ProgramClasses classes) {
                 accessed(method, Opcode.GETSTATIC).filter(this::canChange).forEach(read::add));
         if (!read.isEmpty()) {
             Set<FieldModel> changed = changedBy(
-                    classes.allOwn().stream()
-                            .flatMap(type -> type.methods().stream())
-                            .filter(method -> !methods.contains(method))
-                            .toList(),
+                    new FieldUsers(classes)
+                            .of(withHeld(read)).stream()
+                                    .flatMap(type -> type.methods().stream())
+                                    .filter(method -> !methods.contains(method))
+                                    .toList(),
                     read);
             read.removeIf(field -> !changed.contains(field) && !isOption(field));
         }
@@ -80,6 +81,15 @@ record StaticFields(ProgramClasses classes) {
                 .collect(Collectors.toSet());
     }
 
+    /// Some static fields, and those of the objects that they may hold.
+    Set<FieldModel> withHeld(Set<FieldModel> fields) {
+        Set<FieldModel> all = new HashSet<>();
+        for (FieldModel field : fields) {
+            var _ = holdsAny(field, Set.of(), all);
+        }
+        return all;
+    }
+
     /// Objects are told apart only by their classes.
     private boolean holdsAny(FieldModel field, Set<FieldModel> written, Set<FieldModel> seen) {
         return written.contains(field)
@@ -112,11 +122,7 @@ record StaticFields(ProgramClasses classes) {
                         .flatMap(type -> type.methods().stream())
                         .filter(method ->
                                 method.methodName().equalsString(call.name().stringValue()))
-                        .map(Invocation::codeOf)
-                        .flatMap(code ->
-                                code.size() >= 2 && code.get(code.size() - 2) instanceof FieldInstruction returned
-                                        ? classes.fieldOf(returned).stream()
-                                        : Stream.empty());
+                        .flatMap(method -> FieldUsers.returnedBy(method).flatMap(classes::fieldOf).stream());
             default -> Stream.empty();
         };
     }

@@ -5,6 +5,7 @@ import dev.hypha.NodeId;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import java.nio.ByteBuffer;
+import java.util.SortedMap;
 
 /// What identifies a call in every run of a program: 128 bits of the SHA-256 of its function's id, its unit, the node
 /// to which it is pinned, and its arguments.
@@ -26,6 +27,22 @@ public record CallKey(long high, long low) {
             out.writeString(call.unit().orElse(""));
             out.writeString(call.placement().rules().node().map(NodeId::name).orElse(""));
             function.writeArguments(arguments, out);
+        });
+        return new CallKey(hash.getLong(), hash.getLong());
+    }
+
+    /// The key of the same call with the values of context propagators, on which its result may depend.
+    CallKey with(SortedMap<String, String> propagated, ValueCodec values) {
+        if (propagated.isEmpty()) {
+            return this;
+        }
+        ByteBuffer hash = new CanonicalValues(values, CanonicalValues::hasNoOrder).hash(out -> {
+            out.writeLong(high);
+            out.writeLong(low);
+            propagated.forEach((name, value) -> {
+                out.writeString(name);
+                out.writeString(value);
+            });
         });
         return new CallKey(hash.getLong(), hash.getLong());
     }

@@ -39,7 +39,9 @@ public final class CodeWatch {
             Fingerprint now = watch.fingerprint();
             if (now.hash() != lastFingerprint) {
                 long code = now.onlyCode().hash();
-                last = new CodeHashes(code, watch.mayDiffer() ? code : now.hash());
+                last = watch.mayDiffer()
+                        ? new CodeHashes(code, code)
+                        : new CodeHashes(code, now.hash(), watch.readsStatics());
                 lastFingerprint = now.hash();
             }
         }

@@ -43,6 +43,7 @@ final class FunctionWatch {
     private Fingerprint last = Fingerprint.of(Map.of());
     private Variation variation = Variation.POSSIBLE;
     private boolean readsData;
+    private boolean readsStatics;
     private boolean startsPrograms;
 
     /// What the fingerprint is for.
@@ -94,6 +95,11 @@ final class FunctionWatch {
         return variation != Variation.NONE || readsData;
     }
 
+    /// Whether it reads static fields that other code sets. Known after [#fingerprint].
+    synchronized boolean readsStatics() {
+        return readsStatics;
+    }
+
     /// What is cheap enough to compare for each call.
     private List<@Nullable Object> state() {
         List<@Nullable Object> state = new ArrayList<>(
@@ -117,6 +123,7 @@ final class FunctionWatch {
                 properties = reach.properties();
                 variation = reach.variation();
                 readsData = reach.readsData();
+                readsStatics = !reach.fields().isEmpty();
                 startsPrograms = reach.startsPrograms();
                 return parts;
             }

@@ -3,6 +3,7 @@ package dev.hypha.core.internal.remember;
 import dev.hypha.Call;
 import dev.hypha.Outcome;
 import dev.hypha.checkpoint.CheckpointException;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
@@ -35,6 +37,7 @@ public final class RememberedResults {
 
     private final ResultHome folder;
     private final Function<Call<?>, ValueCodec> codecs;
+    private final Propagators propagators;
     private final FolderUse use;
     private final Function<FunctionDescriptor<?, ?>, FunctionWatch> watching;
     private final Map<FunctionDescriptor<?, ?>, FunctionWatch> watches = new ConcurrentHashMap<>();
@@ -96,11 +99,13 @@ public final class RememberedResults {
             RememberOptions options,
             FileDigests digests,
             Function<Call<?>, ValueCodec> codecs,
+            Propagators propagators,
             Function<FunctionDescriptor<?, ?>, FunctionWatch> watching) {
         this.folder = folder;
         this.use = use;
         this.digests = digests;
         this.codecs = codecs;
+        this.propagators = propagators;
         this.watching = watching;
         keptFiles = folder.files(digests);
         earlier = use.results();
@@ -133,8 +138,10 @@ public final class RememberedResults {
             return Optional.empty();
         }
         ArgumentFiles files = new ArgumentFiles(digests);
+        SortedMap<String, String> propagated = propagators.captureFor(call.function());
         try {
-            CallKey key = withFiles(call, files, () -> CallKey.of(call, codecs.apply(call)));
+            CallKey key = withFiles(call, files, () -> CallKey.of(call, codecs.apply(call)))
+                    .with(propagated, codecs.apply(call));
             FunctionWatch watch = watches.computeIfAbsent(call.function(), watching);
             Fingerprint fingerprint = watch.fingerprint();
             var _ = store(call.function(), fingerprint);
@@ -145,7 +152,7 @@ public final class RememberedResults {
             CallKey numbered = key.repeated(turn.number());
             return Optional.of(new Key(
                     numbered,
-                    inFirstFormat(call, turn).orElse(numbered),
+                    propagated.isEmpty() ? inFirstFormat(call, turn).orElse(numbered) : numbered,
                     fingerprint,
                     watch.tools(),
                     turn.isOfOtherScope(),

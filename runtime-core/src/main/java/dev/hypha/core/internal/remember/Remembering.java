@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.remember;
 
 import dev.hypha.Call;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.core.internal.reach.Reach;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
@@ -26,6 +27,7 @@ public final class Remembering {
 
     private final SequencedSet<FolderUse> recent = new LinkedHashSet<>();
     private final Function<Call<?>, ValueCodec> codecs;
+    private final Propagators propagators;
     private final Function<Path, Optional<Path>> commonNames;
     private final Function<FunctionDescriptor<?, ?>, Surroundings> surroundings;
     private final Map<ResultHome, FolderUse> folders = new ConcurrentHashMap<>();
@@ -40,10 +42,12 @@ public final class Remembering {
     /// @param commonNames gives the path of a file that lies in a common folder
     public Remembering(
             Function<Call<?>, ValueCodec> codecs,
+            Propagators propagators,
             Function<Path, Optional<Path>> commonNames,
             Function<FunctionDescriptor<?, ?>, Surroundings> surroundings) {
         this.commonNames = commonNames;
         this.codecs = codecs;
+        this.propagators = propagators;
         this.surroundings = surroundings;
     }
 
@@ -60,7 +64,7 @@ public final class Remembering {
         }
         FileDigests digests = new FileDigests(options.readsCommonFiles() ? _ -> Optional.empty() : commonNames);
         return new RememberedResults(
-                folder, use, options, digests, codecs, function -> watchForResults(function, options));
+                folder, use, options, digests, codecs, propagators, function -> watchForResults(function, options));
     }
 
     private FunctionWatch watchForResults(FunctionDescriptor<?, ?> function, RememberOptions options) {

@@ -15,6 +15,9 @@ final class ResultWriter {
     /// A crash loses less than a second of results, even if it also tears the last piece.
     private static final Duration PERIOD = Duration.ofMillis(400);
 
+    /// A store that is away must not keep the JVM from ending.
+    private static final Duration EXIT_WAIT = Duration.ofSeconds(5);
+
     private static final int PIECE_BYTES = 1 << 20;
 
     private final EarlierResults store;
@@ -24,10 +27,12 @@ final class ResultWriter {
     private final String writer = Long.toHexString(ThreadLocalRandom.current().nextLong());
 
     private final Object writing = new Object();
+    private final Thread exitHook = new Thread(this::flushAtExit, "hypha-remember-exit");
     private long lastNumber;
     private Map<ResultKey, byte[]> waiting = new HashMap<>();
     private long waitingBytes;
     private volatile boolean closed;
+    private volatile boolean isExiting;
 
     ResultWriter(EarlierResults store, Consumer<RuntimeException> failures) {
         this.store = store;
@@ -40,6 +45,22 @@ final class ResultWriter {
                     return closed ? BackgroundLoop.END : PERIOD;
                 })
                 .startAfter(PERIOD);
+        try {
+            Runtime.getRuntime().addShutdownHook(exitHook);
+        } catch (IllegalStateException _) {
+            isExiting = true;
+        }
+    }
+
+    /// SIGTERM, Ctrl-C and `System.exit` close no scope. Calls still end while other hooks run, and their results
+    /// cannot wait for the next period.
+    private void flushAtExit() {
+        isExiting = true;
+        try {
+            var _ = Thread.startVirtualThread(this::flush).join(EXIT_WAIT);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /// Whoever fills a piece writes it, so a slow disk holds up the batch instead of filling the heap.
@@ -48,7 +69,7 @@ final class ResultWriter {
         synchronized (this) {
             waiting.put(key, result);
             waitingBytes += ResultPiece.HEADER_BYTES + result.length;
-            if (waitingBytes < PIECE_BYTES) {
+            if (waitingBytes < PIECE_BYTES && !isExiting) {
                 return;
             }
             full = takeWaiting();
@@ -90,6 +111,11 @@ final class ResultWriter {
         flush();
         if (interrupted) {
             Thread.currentThread().interrupt();
+        }
+        try {
+            var _ = Runtime.getRuntime().removeShutdownHook(exitHook);
+        } catch (IllegalStateException _) {
+            // The JVM ends already, and the hook has nothing left to write.
         }
     }
 }

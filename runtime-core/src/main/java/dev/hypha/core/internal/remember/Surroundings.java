@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param settings those for setups
 /// @param setups the classes of the setups that have run here
 /// @param bindings the objects on which instance methods run here
-/// @param runsInThisJvm false if no call can see this JVM's static fields
+/// @param runsInThisJvm false if this JVM's static fields are not to be read, as if no call can see them
 public record Surroundings(
         CatalogueSet catalogues,
         Map<String, String> settings,

@@ -153,7 +153,7 @@ public final class Balancer<N, C> {
         List<Move<N, C>> moves = new ArrayList<>();
         List<Backlog<N, C>> sources = sources();
         targets.forEach(each -> moves.addAll(plan(nodes, sources, each.node, share, now)));
-        return moves;
+        return List.copyOf(moves);
     }
 
     /// Chooses calls for a node that has just reported room, and removes them.
@@ -203,7 +203,7 @@ public final class Balancer<N, C> {
         state.reportedIdle = false;
         state.hasReceived = true;
         state.receivedNanos = now;
-        return moves;
+        return List.copyOf(moves);
     }
 
     /// The backlog of the highest priority with the most calls for each processor, of those that may go to a node.

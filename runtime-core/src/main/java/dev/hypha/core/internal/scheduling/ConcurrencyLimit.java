@@ -58,7 +58,11 @@ public final class ConcurrencyLimit {
     // ---- the events of a call
 
     synchronized void granted(Ticket<?> ticket, long now) {
+        boolean wereRecursive = holders.areRecursive();
         holders.granted(ticket, limit);
+        if (holders.areRecursive() && !wereRecursive) {
+            times = new CallTimes();
+        }
         stall.granted();
         if (ticket.arrivedNanos == now) {
             period.arrived();
@@ -82,7 +86,9 @@ public final class ConcurrencyLimit {
     synchronized void waitsForChildren(Ticket<?> ticket, long now) {
         if (ticket.beside > 0 && ticket.level == null) {
             holders.waitsForChildren(ticket);
-            times.add(now - ticket.beganNanos, ticket.beside, limit);
+            if (!holders.areRecursive()) { // beside its quick parents, the leaves of a recursion would seem to queue
+                times.add(now - ticket.beganNanos, ticket.beside, limit);
+            }
         }
     }
 
@@ -145,9 +151,9 @@ public final class ConcurrencyLimit {
         return function.isParent() && now - ticket.arrivedNanos > 2 * FIRST_STEADY_NANOS;
     }
 
-    /// More parents of children that queue would end no sooner, and no trial has shown what they take of the heap.
+    /// All calls of a batch become urgent together, and parents keep their memory while their children queue.
     private int mostForDeadlines() {
-        return lastRule == LimitRule.CHILDREN_WAIT ? heap.fitting() : heap.barelyFitting();
+        return function.isParent() ? heap.fittingNext() : heap.barelyFitting();
     }
 
     private boolean isSteady(long now) {

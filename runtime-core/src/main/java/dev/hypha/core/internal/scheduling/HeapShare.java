@@ -100,6 +100,11 @@ final class HeapShare {
                 Math.min(calls + 1 + calls / 50, fitting(1, liveBefore, heap.live())));
     }
 
+    /// How many may run until the next reading, without filling more than their share if they allocate at once.
+    int fittingNext() {
+        return Math.min(withoutNewest(fitting()), Math.max(surelyFitting(), 2 * calls));
+    }
+
     /// With more than these, the heap would be full.
     int barelyFitting() {
         return isTheirs() ? fitting(SHARE_MAX, liveBefore, heap.live()) : Integer.MAX_VALUE;

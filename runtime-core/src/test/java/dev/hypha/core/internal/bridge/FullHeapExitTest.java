@@ -38,6 +38,18 @@ class FullHeapExitTest {
         }
     }
 
+    /// Does the same with collections that are quick.
+    static final class Slow {
+        private Slow() {}
+
+        public static void main(String[] arguments) {
+            new FullHeapExit("the test", "raise -Xmx", 4, Duration.ofSeconds(2)).start();
+            while (true) {
+                System.gc();
+            }
+        }
+    }
+
     /// Fills the heap, and keeps it full.
     static final class Leaking {
         static Object[] kept = {};
@@ -64,7 +76,7 @@ class FullHeapExitTest {
     void oneThatOnlyCollectsEnds() throws Exception {
         try (ChildJvm process =
                 JvmCommand.of(Collecting.class).options("-Xmx160m").start()) {
-            assertHas(process.endsWith(4), "HYP-RUN-009");
+            assertHas(process.endsWith(4), "HYP-RUN-009 the test ends");
         }
     }
 
@@ -73,6 +85,15 @@ class FullHeapExitTest {
     void oneThatFindsNoMemoryEnds() throws Exception {
         try (ChildJvm process = JvmCommand.of(Leaking.class).options("-Xmx24m").start()) {
             assertHas(process.endsWith(4), "HYP-RUN-009 the test ends, as its heap of 2", "raise -Xmx");
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void oneThatStillFindsMemoryOnlySaysWhyItIsSlow() throws Exception {
+        try (ChildJvm process = JvmCommand.of(Slow.class).options("-Xmx24m").start()) {
+            process.await("HYP-RUN-009 the test " + FullHeapExit.MOSTLY_COLLECTS);
+            process.assertRuns();
         }
     }
 

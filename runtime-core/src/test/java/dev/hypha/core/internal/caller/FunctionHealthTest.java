@@ -25,13 +25,14 @@ class FunctionHealthTest {
     private final FunctionHealth health = new FunctionHealth();
     private long now;
     private long sequence;
+    private boolean mayRepeat = true;
 
     /// Runs one call without retries, 10 ms after the last.
     ///
     /// @return whether it failed
     private boolean call(Predicate<NodeId> fails) {
         now += 10;
-        Set<NodeId> skipped = health.skipped(now, true);
+        Set<NodeId> skipped = health.skipped(now, mayRepeat);
         NodeId node = NODES.stream()
                 .filter(each -> !skipped.contains(each))
                 .findFirst()
@@ -60,6 +61,15 @@ class FunctionHealthTest {
         assertEquals(Set.of(A), health.avoided().keySet());
         assertEquals(0, failures((int) FunctionHealth.PAUSE_MAX_MILLIS / 10 + 1, _ -> false));
         assertEquals(Optional.empty(), health.reason(A));
+    }
+
+    @Test
+    void aRepairedNodeTakesCallsThatCannotRepeatWhenAllOthersFail() {
+        var _ = failures(1_000, A::equals);
+        mayRepeat = false;
+        assertEquals(0, failures(2_000, A::equals));
+
+        assertTrue(failures(1_000, node -> !node.equals(A)) <= 2 * FunctionHealth.FAILURES_IN_ROW);
     }
 
     @Test

@@ -84,6 +84,28 @@ class NestedCallsTest {
     }
 
     @Test
+    void theLeavesOfARecursionDoNotSeemToQueueBesideItsQuickParents() {
+        Step leaves = new Waits(500);
+        for (int depth = 0; depth < 6; depth++) {
+            leaves = new Spawns(parent, 4, leaves);
+        }
+        worker.spawn(parent, 1, leaves);
+        worker.finish();
+
+        atMost(10_000, parent.lastEnd);
+    }
+
+    @Test
+    void parentsThatBecomeUrgentTogetherStillFitTheHeap() {
+        worker.within = 25_000;
+        worker.needsOfChildren = Needs.of(Map.of(NeedResources.limitOf("child"), 8L));
+        worker.spawn(parent, 600, new Allocates(8), new Spawns(child, 8, new Waits(20)));
+        worker.finish();
+
+        atMost(750, worker.mostMegabytes);
+    }
+
+    @Test
     void aChainIsNotHeldByItsOwnParents() {
         Step chain = new Waits(1);
         for (int i = 0; i < 200; i++) {

@@ -29,6 +29,7 @@ record Denial(Access access, AccessDetails details, Decision decision) {
     String messageFor(Action action, Need need) {
         boolean isRightToCall = access.permission() == Permission.CALL
                 && details.signal().isEmpty()
+                && details.shown().isEmpty()
                 && details.path().isEmpty();
         if (action.kind() != Action.Kind.READ || VERBS_OF_CALLS.contains(action.verb()) || !isRightToCall) {
             return message();
@@ -48,6 +49,7 @@ record Denial(Access access, AccessDetails details, Decision decision) {
                 .map(path -> "paths: " + list(path))
                 .orElseGet(() -> "permissions: [" + access.permission().text() + "], functions: " + list(function)
                         + details.signal().map(it -> ", signals: " + list(it)).orElse("")
+                        + details.shown().map(it -> ", shows: " + list(it)).orElse("")
                         + details.workflow()
                                 .map(it -> ", only-as-step-of: " + list(it))
                                 .orElse(""));

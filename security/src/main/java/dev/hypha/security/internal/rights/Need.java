@@ -72,6 +72,11 @@ public record Need(List<Choice> choices, Optional<Need> former, boolean standsIn
                 .formerly(toCall(function));
     }
 
+    /// The right to see the `arguments` or the `result` of durable calls. No policy gives it without naming it.
+    public static Need toBeShown(String function, String part) {
+        return of(new Choice(Permission.CALL, function, AccessDetails.NONE.showing(part), false));
+    }
+
     /// The right to let a job read or write a path.
     ///
     /// @param function the function by which such jobs are submitted

@@ -67,7 +67,7 @@ public final class SharedClasses {
                 .toList();
         List<String> options = new ArrayList<>(List.of("-cp", jarsFirst(all)));
         options.addAll(of(archived).nextOptions());
-        return options;
+        return List.copyOf(options);
     }
 
     /// Makes the archive for this JVM's class path now, for programs that start their JVMs themselves.

@@ -11,12 +11,15 @@ import dev.hypha.spi.internal.ObjectStoreException;
 import dev.hypha.spi.internal.PatientStore;
 import dev.hypha.spi.internal.StoredObject;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -28,13 +31,18 @@ import org.slf4j.Logger;
 final class BucketResults {
     private static final Logger LOG = NodeLog.of(BucketResults.class);
     private static final String MARK = "in-use";
+    private static final Duration LAST_UPLOADS_MAX =
+            Duration.ofSeconds(Long.getLong("hypha.files.last-uploads-seconds", 3));
+    private static final long LOOK_MILLIS = 20;
     private static final Pattern NAME = Pattern.compile(Pattern.quote(FileTree.COMMON_RESULTS) + "[0-9a-f-]{36}");
 
     private final Optional<ObjectPath> common;
     private final ScheduledExecutorService thread = IdleThreads.serial("hypha-files-bucket");
     private final Queue<ObjectPath> discarded = new ConcurrentLinkedQueue<>();
     private Optional<ObjectPath> own = Optional.empty();
+    private final Set<ObjectPath> uploading = ConcurrentHashMap.newKeySet();
     private boolean isChosen;
+    private boolean isExiting;
 
     /// Asks nothing yet.
     BucketResults(Optional<ObjectPath> common) {
@@ -47,7 +55,15 @@ final class BucketResults {
             isChosen = true;
             own = common.flatMap(this::begin);
         }
-        return own.map(prefix -> prefix.resolve(UUID.randomUUID().toString()));
+        Optional<ObjectPath> path = own.filter(_ -> !isExiting)
+                .map(prefix -> prefix.resolve(UUID.randomUUID().toString()));
+        path.ifPresent(uploading::add);
+        return path;
+    }
+
+    /// Notes that the store has a result, or that its worker has given it up.
+    void uploadHasEnded(ObjectPath result) {
+        uploading.remove(result);
     }
 
     private Optional<ObjectPath> begin(ObjectPath parent) {
@@ -129,6 +145,24 @@ final class BucketResults {
             }
         }
         store.delete(List.of(mark));
+    }
+
+    /// Deletes all while the program and its workers may still run, just before the JVM halts. If an upload may yet
+    /// arrive, the mark comes back, by which a later program deletes that.
+    synchronized void closeAtExit() {
+        isExiting = true;
+        long end = System.nanoTime() + LAST_UPLOADS_MAX.toNanos();
+        try {
+            while (!uploading.isEmpty() && System.nanoTime() - end < 0) {
+                wait(LOOK_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        Optional<ObjectPath> prefix = own;
+        prefix.ifPresent(_ -> PatientStore.reserveUntilExit());
+        close();
+        prefix.filter(_ -> !uploading.isEmpty()).ifPresent(left -> tidy(store -> mark(left, store)));
     }
 
     /// Deletes all, also on a thread that is interrupted.

@@ -57,7 +57,7 @@ public final class FileService implements NodeService, FileCarrier {
 
     @Override
     public void deleteObjects() {
-        objects.close();
+        objects.closeAtExit();
     }
 
     @Override

@@ -63,6 +63,7 @@ final class IncomingObject {
                         .filter(found -> found.size() == first.bytes())
                         .orElseThrow(() -> new IOException("its store does not have it"))
                 : ObjectTransfers.complete(new ObjectStore.Upload(path, begun.id(), etags), first.bytes());
+        results.uploadHasEnded(path);
         BucketResults owner = results; // so that the result does not keep its transfer in memory
         ObjectFile file = new ObjectFile(object, first.file().name(), () -> owner.discard(object.path()));
         return new FileCarrier.Received(file, file::delete);
@@ -72,5 +73,6 @@ final class IncomingObject {
         isAbandoned = true;
         Optional.ofNullable(upload).ifPresent(results::abort);
         results.discard(path);
+        results.uploadHasEnded(path);
     }
 }

@@ -67,7 +67,7 @@ final class HeapBudget<V> {
         lastUseOfOthers.remove(value);
         inHeap.put(value, now);
         used += bytes;
-        return leaving;
+        return List.copyOf(leaving);
     }
 
     synchronized void remove(V value) {
