@@ -4,6 +4,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.TaskContext;
 import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.CoordinationPlaces;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import java.time.Duration;
 import java.util.List;
@@ -50,10 +51,10 @@ public interface Coordination {
     /// Whether a node's configuration selects an engine with replicated state, such as Raft.
     ///
     /// @param runtime the node
-    /// @return false without coordination, and with the single-node engine
+    /// @return false without coordination, with the single-node engine, and for a local runtime
     static boolean isReplicated(DistributedRuntime runtime) {
         return runtime instanceof NodeServices.Owner
-                && !"single".equals(NodeBridge.of(runtime).settings().getOrDefault("coordination.algorithm", "single"));
+                && CoordinationPlaces.isReplicated(NodeBridge.of(runtime).settings());
     }
 
     /// Returns the registers of a space. Several types may share a space under different keys.
@@ -151,7 +152,9 @@ public interface Coordination {
 
     /// Runs for leader, and runs the work on a thread of its own while this node leads. The work is interrupted
     /// when the leadership is lost. After that, or after an exception, the node runs for leader again and gets a
-    /// new token. If the work returns while the node still leads, the candidacy ends.
+    /// new token. If the work returns while the node still leads, the candidacy ends. A runtime that closes
+    /// interrupts the work, or runs its action of [Hold#beforeLoss] instead. It keeps the leadership until the work
+    /// has ended, for up to the drain's timeout.
     ///
     /// @param name the name of the lock that the leader holds
     /// @param ttl as for [#lock]

@@ -49,7 +49,7 @@ public interface EventBus {
     /// @return removes the rule when it is closed
     Subscription route(String topics, Routing routing);
 
-    /// Counts the events that this node has published.
+    /// Counts the events that this node has published. With over 10,000 topics, those used longest ago are left out.
     ///
     /// @return in the order of the topics' names
     List<TopicStatistics> statistics();

@@ -19,13 +19,27 @@ public interface Hold extends AutoCloseable {
 
     /// Whether the lock is still held, by this node's clock. It never becomes true again after it was false.
     ///
-    /// @return false if the hold is closed, or no renewal was confirmed within the TTL
+    /// @return false if the hold is closed, no renewal was confirmed within the TTL, or the runtime closes and
+    ///     the hold has no action of [#beforeLoss]
     boolean valid();
 
     /// Adds an action that runs when the lock is lost, or immediately if it was. Closing does not count as a loss.
     ///
     /// @param action runs on a thread of its own
     void onLost(Runnable action);
+
+    /// Adds an action that tells the holder to stop, a stated time before the next holder may begin. It runs once:
+    /// when renewals have failed for so long that only this time is left, when the runtime closes, or when the
+    /// function that took the lock is abandoned. The hold then stays valid for that time, and should be closed
+    /// within it.
+    ///
+    /// A pause of this process and [Coordination#forceRelease] can shorten the time.
+    ///
+    /// @param notice positive, and at most half of the TTL
+    /// @param action runs on a thread of its own
+    default void beforeLoss(Duration notice, Runnable action) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot give notice");
+    }
 
     /// Renews the lock now, with another TTL that later renewals use too. The token stays. After a failure, this node
     /// counts with the shorter of the two TTLs.
@@ -43,7 +57,8 @@ public interface Hold extends AutoCloseable {
         return new Condition.Held(lock(), token());
     }
 
-    /// Releases the lock. This never throws: if the cluster cannot be reached, the lock ends with its TTL.
+    /// Releases the lock. This never throws: if the cluster cannot be reached, the node repeats the release in the
+    /// background, and at the latest the lock ends with its TTL.
     @Override
     void close();
 }

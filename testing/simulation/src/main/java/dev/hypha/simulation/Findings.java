@@ -13,13 +13,16 @@ final class Findings {
     private static final int SEEDS_NAMED_MAX = 5;
 
     private final PrintWriter out;
+    private final boolean isOfLocks;
     private final Map<String, NavigableSet<Long>> seedsByKind = new TreeMap<>();
     private long seeds;
     private long failed;
     private long calls;
     private long fingerprint;
 
-    Findings(PrintWriter out) {
+    /// @param isOfLocks whether the seeds run holders instead of calls
+    Findings(PrintWriter out, boolean isOfLocks) {
+        this.isOfLocks = isOfLocks;
         this.out = out;
     }
 
@@ -32,7 +35,7 @@ final class Findings {
             Set<Long> known = seedsByKind.computeIfAbsent(each.invariant() + ": " + each.kind(), _ -> new TreeSet<>());
             if (known.isEmpty()) {
                 out.println("seed " + result.seed() + " violates " + each.describe());
-                out.println("  replay: " + result.replayCommand());
+                out.println("  replay: " + result.replayCommand() + (isOfLocks ? " --locks" : ""));
             }
             known.add(result.seed());
         }
@@ -43,7 +46,8 @@ final class Findings {
     }
 
     String counts() {
-        return seeds + (seeds == 1 ? " seed, " : " seeds, ") + failed + " failed, " + calls + " calls";
+        return seeds + (seeds == 1 ? " seed, " : " seeds, ") + failed + " failed, " + calls
+                + (isOfLocks ? " holds" : " calls");
     }
 
     void printSummary() {

@@ -1,5 +1,7 @@
 package dev.hypha.simulation;
 
+import dev.hypha.simulation.scenario.HolderScenario;
+import dev.hypha.simulation.scenario.Scenario;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -31,6 +33,9 @@ public final class SimulateCalls implements Callable<Integer> {
             description = "the number of seeds to run (default 1)")
     private long seeds;
 
+    @Option(names = "--locks", description = "run holders of locks instead of calls, and check docs/coordination.md")
+    private boolean locks;
+
     @Option(names = "--trace", description = "print all spawns, starts, outcomes, faults, frames and stalls")
     private boolean traces;
 
@@ -61,8 +66,8 @@ public final class SimulateCalls implements Callable<Integer> {
             throw new CommandLine.ParameterException(spec.commandLine(), "--seeds must be at least 1, was " + seeds);
         }
         PrintWriter out = spec.commandLine().getOut();
-        Simulation simulation = new Simulation();
-        Findings findings = new Findings(out);
+        Simulation simulation = new Simulation(locks ? HolderScenario.class : Scenario.class);
+        Findings findings = new Findings(out, locks);
         long begun = System.nanoTime();
         long told = begun;
         for (long done = 1; done <= seeds; done++) {

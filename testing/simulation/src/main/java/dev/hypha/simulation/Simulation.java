@@ -2,7 +2,6 @@ package dev.hypha.simulation;
 
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.rewriting.RewritingLoader;
-import dev.hypha.simulation.scenario.Scenario;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -12,6 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// Runs seeds, one at a time. A seed's result depends only on its number and the code.
 final class Simulation {
     private final RewritingLoader loader = new RewritingLoader();
+    private final Class<? extends Callable<Integer>> story;
+
+    /// @param story has a constructor for a seed, and returns how much it has done
+    Simulation(Class<? extends Callable<Integer>> story) {
+        this.story = story;
+    }
 
     /// @param trace gets a line for all that happens, if it is wanted
     SeedResult run(long seed, @Nullable Consumer<String> trace) {
@@ -43,9 +48,8 @@ final class Simulation {
     private int runScenario(long seed) throws Exception {
         Thread.currentThread().setContextClassLoader(loader);
         loader.resetStaticState();
-        Object scenario = loader.loadClass(Scenario.class.getName())
-                .getConstructor(long.class)
-                .newInstance(seed);
+        Object scenario =
+                loader.loadClass(story.getName()).getConstructor(long.class).newInstance(seed);
         return (Integer) ((Callable<?>) scenario).call();
     }
 }

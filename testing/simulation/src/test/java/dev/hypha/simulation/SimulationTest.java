@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.simulation.scenario.Scenario;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import dev.hypha.testkit.internal.Repeats;
@@ -17,10 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
-    private static final Simulation SIMULATION = new Simulation();
+    private static final Simulation SIMULATION = new Simulation(Scenario.class);
 
     private final StringWriter printed = new StringWriter();
-    private final Findings findings = new Findings(new PrintWriter(printed));
+    private final Findings findings = new Findings(new PrintWriter(printed), false);
 
     @Test
     void theFirstSeedsViolateNothing() {

@@ -52,6 +52,12 @@ record Admission(Gate gate) {
             case Request.Propose(var _, Command.Revoke(String lock, var _), var _) ->
                 admit(from, Action.change("release", "the lock '" + lock + "' by force"), ADMINISTER);
             case Request.Propose(var _, Command command, var _) -> denialOfWrite(from, command);
+            case Request.RenewAll(List<Command.Claim> claims) ->
+                claims.stream()
+                        .map(claim -> Spaces.ofLock(claim.lock()))
+                        .distinct()
+                        .flatMap(space -> denialOfUse(from, SpaceUse.WRITE, space).stream())
+                        .findFirst();
             case Request.Read(Query.Turn turn, var _) -> denialOfUse(from, SpaceUse.WRITE, turn.space());
             case Request.Read(Query query, var _) -> denialOfRead(from, query);
         };

@@ -22,6 +22,7 @@ import dev.hypha.coordination.internal.server.SingleServer;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.CoordinationPlaces;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.internal.ErrorGuard;
@@ -33,9 +34,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// The coordination of one node. Its ticker is a platform thread, and messages are handled on event loops, so
@@ -43,7 +45,6 @@ import org.slf4j.Logger;
 public final class CoordinationService implements NodeService, Supplier<Coordination> {
     private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final Duration TICK = Duration.ofMillis(50);
-    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Background background = new Background();
     private final Set<NodeId> reconnected = ConcurrentHashMap.newKeySet();
@@ -79,27 +80,11 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
 
     private CoordinationService(NodeBridge node) {
         CoordinationSettings settings = new CoordinationSettings(node);
-        Set<NodeId> members = settings.members();
         admission = new Admission(node.gate());
         exchange = new Exchange(node, this::answer);
-        directory = new Directory(
-                exchange,
-                peer -> peer.hello().runsCalls()
-                        || (settings.algorithm().equals("single")
-                                && members.contains(peer.hello().node())));
-        if (!settings.isServer(node.runtime().self())) {
-            server = Optional.empty();
-        } else {
-            server = Optional.of(
-                    settings.algorithm().equals("single")
-                            ? new SingleServer(exchange)
-                            : SharedStoreServer.of(node, exchange, directory)
-                                    .orElseGet(() -> new ClusterServer(node, exchange, directory)));
-        }
-        router = new Router(
-                exchange,
-                directory,
-                server.orElse(null) instanceof SingleServer single ? action -> single.handle(0, action) : null);
+        directory = new Directory(exchange, settings::mayKeepState);
+        server = settings.isServer(node.runtime().self()) ? Optional.of(serverOf(settings)) : Optional.empty();
+        router = new Router(exchange, directory, answersInMemory(settings));
         claims = new Claims(exchange.self(), node.metrics());
         bus = new NodeBus(node, exchange, background);
         view = new CoordinationView(
@@ -111,6 +96,27 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
                         background,
                         bus::ready),
                 new Requester(router, settings.proposalTimeout(), Optional.empty()));
+    }
+
+    private Server serverOf(CoordinationSettings settings) {
+        return switch (settings.algorithm()) {
+            case "single" -> SingleServer.ofNode(exchange);
+            case CoordinationPlaces.IN_PROGRAM -> SingleServer.ofProgram(exchange);
+            default ->
+                SharedStoreServer.of(settings.node(), exchange, directory)
+                        .orElseGet(() -> new ClusterServer(settings.node(), exchange, directory));
+        };
+    }
+
+    private @Nullable Function<Request.Action, CompletableFuture<Reply>> answersInMemory(
+            CoordinationSettings settings) {
+        if (server.orElse(null) instanceof SingleServer single) {
+            return action -> single.handle(0, action);
+        }
+        Optional<String> why = settings.refusal();
+        return why.isEmpty()
+                ? null
+                : _ -> CompletableFuture.completedFuture(Reply.of(new Result.NotPossible(why.get())));
     }
 
     @Override
@@ -159,10 +165,11 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
         try {
             switch (Message.CODEC.decode(bytes)) {
                 case Message.Ask(long id, Request request) -> {
-                    var unusedStage = answer(from, request)
-                            .thenAccept(reply -> exchange.send(sender, new Message.Answer(id, reply)));
+                    var unusedStage = answer(from, request).thenAccept(reply -> exchange.answer(from, id, reply));
                 }
                 case Message.Answer(long id, Reply reply) -> exchange.answered(sender, id, reply);
+                case Message.Page page -> exchange.received(sender, page);
+                case Message.PageWanted(long id) -> exchange.sendPage(sender, id);
                 case Message.Event event -> bus.received(from, event);
                 case Message.Receipt receipt -> bus.received(sender, receipt);
             }
@@ -225,6 +232,7 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
     @Override
     public void connectionsChanged(NodeId peer) {
         reconnected.add(peer);
+        exchange.connectionsChanged(peer);
         directory.connectionsChanged(peer);
         server.ifPresent(Server::peersChanged);
         bus.connectionsChanged(peer);
@@ -232,12 +240,14 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
 
     @Override
     public void leave() {
+        leave(Duration.ZERO);
+    }
+
+    @Override
+    public void leave(Duration timeout) {
         bus.flush();
-        background.close();
-        claims.close()
-                .thenApply(_ -> true)
-                .completeOnTimeout(false, RELEASE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
+        background.drain();
+        claims.drain(timeout);
         server.ifPresent(Server::leave);
     }
 
@@ -246,7 +256,7 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
         stopped = true;
         background.close();
         router.close();
-        var unusedReleases = claims.close();
+        claims.close();
         exchange.close();
         server.ifPresent(Server::close);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// A server, such as etcd, that keeps the logs of all groups, so that nodes need neither disks nor a majority.
 ///
@@ -17,8 +18,38 @@ public interface SharedStore extends AutoCloseable {
     /// The log of a group. Connects to nothing yet.
     Log log(String group);
 
+    /// Replaces a small record that any member may write. A store without notes ignores it: a leader that others cannot
+    /// reach then stays, and time stops while no member runs.
+    default void putNote(String name, byte[] content) throws IOException {}
+
+    /// Reads a record of [#putNote].
+    default Optional<Note> note(String name) throws IOException {
+        return Optional.empty();
+    }
+
+    /// The bytes that the store can hold, as far as it has learned that. It does not block.
+    default OptionalLong capacity() {
+        return OptionalLong.empty();
+    }
+
     @Override
     void close();
+
+    /// A record of [#putNote].
+    ///
+    /// @param age at least so much time has passed since it was written, by the store's clock
+    @SuppressWarnings("ArrayRecordComponent") // it is never compared
+    record Note(byte[] content, Duration age) {}
+
+    /// The store refuses an entry for lack of room, but would take a snapshot that replaces earlier ones.
+    final class Full extends IOException {
+        private static final long serialVersionUID = 1;
+
+        /// Creates it with the message for operators.
+        public Full(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
 
     /// The log, the snapshot and the leader of one group. A change with a `leader` has no effect, and returns false,
     /// unless that is the current one.

@@ -144,4 +144,9 @@ class EtcdStoreTest extends SharedStoreContract {
             gateway.post("auth/enable", Map.of());
         }
     }
+
+    @Test
+    void aNoteIsReplacedAndAges() throws Exception {
+        assertKeepsNotes();
+    }
 }

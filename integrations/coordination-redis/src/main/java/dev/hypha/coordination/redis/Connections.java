@@ -1,29 +1,40 @@
 package dev.hypha.coordination.redis;
 
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.spi.SharedStore;
 import dev.hypha.coordination.spi.StoreAccess;
+import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.slf4j.Logger;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/// Connections to a server that cannot lose a write. Each new one checks that. Thread safe.
+/// Connections to a server that cannot lose a write. Each new one checks that, and open ones warn of a change.
+/// Thread safe.
 final class Connections implements AutoCloseable {
+    private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final int DEFAULT_PORT = 6379;
+    private static final long REVIEW_NANOS = Duration.ofSeconds(2).toNanos();
 
     private static final Map<String, String> REQUIRED = new TreeMap<>(Map.of(
             "appendonly",
@@ -41,6 +52,9 @@ final class Connections implements AutoCloseable {
     private final URI url;
     private final Optional<SSLSocketFactory> tls;
     private final Deque<Jedis> idle = new ConcurrentLinkedDeque<>();
+    private final AtomicLong reviewedAt = new AtomicLong(System.nanoTime());
+    private volatile List<String> warnedOf = List.of();
+    private volatile long maxMemory;
     private volatile boolean isClosed;
 
     Connections(StoreAccess access) {
@@ -63,14 +77,20 @@ final class Connections implements AutoCloseable {
             if (connection == null) {
                 connection = connect();
                 check(connection);
+            } else {
+                review(connection);
             }
             T result = work.apply(connection);
             idle.push(connection);
             connection = null;
             return result;
         } catch (JedisException | IOException e) {
+            String message = "Redis at " + url + ": " + reason(e);
+            if (isFull(e)) {
+                throw new SharedStore.Full(message, e);
+            }
             closeIdle(); // they may lead to a server that has restarted
-            throw new IOException("Redis at " + url + ": " + reason(e), e);
+            throw new IOException(message, e);
         } finally {
             Optional.ofNullable(connection).ifPresent(Connections::discard);
             if (isClosed) {
@@ -81,6 +101,7 @@ final class Connections implements AutoCloseable {
 
     private Jedis connect() throws IOException {
         var config = DefaultJedisClientConfig.builder()
+                .protocol(RedisProtocol.RESP2) // otherwise Jedis warns at each connection
                 .database(
                         url.getPath().length() > 1
                                 ? Integer.parseInt(url.getPath().substring(1))
@@ -118,8 +139,38 @@ final class Connections implements AutoCloseable {
         return secured;
     }
 
+    /// The server's `maxmemory`, if it has one.
+    OptionalLong capacity() {
+        long bytes = maxMemory;
+        return bytes > 0 ? OptionalLong.of(bytes) : OptionalLong.empty();
+    }
+
+    private void check(Jedis connection) throws IOException {
+        List<String> wrong = wrongSettings(connection);
+        if (!wrong.isEmpty()) {
+            throw new IOException(refusal(wrong));
+        }
+    }
+
+    private static String refusal(List<String> wrong) {
+        return "HYP-COORD-014 it could lose writes, so that two nodes hold one lock: " + String.join("; ", wrong);
+    }
+
+    private void review(Jedis connection) {
+        long before = reviewedAt.get();
+        long now = System.nanoTime();
+        if (now - before >= REVIEW_NANOS && reviewedAt.compareAndSet(before, now)) {
+            List<String> wrong = wrongSettings(connection);
+            if (!wrong.isEmpty() && !wrong.equals(warnedOf)) {
+                LOG.warn("Redis at {}: {}. Coordination stops at its next new connection", url, refusal(wrong));
+            }
+            warnedOf = wrong;
+        }
+    }
+
     /// A replica that takes over may lack acknowledged writes, even after `WAIT`, and tokens would then repeat.
-    private static void check(Jedis connection) throws IOException {
+    private List<String> wrongSettings(Jedis connection) {
+        maxMemory = Long.parseLong(connection.configGet("maxmemory").getOrDefault("maxmemory", "0"));
         List<String> wrong = new ArrayList<>();
         REQUIRED.forEach((name, wanted) -> {
             String value = connection.configGet(name).getOrDefault(name, wanted);
@@ -134,10 +185,11 @@ final class Connections implements AutoCloseable {
                 .containsAll(List.of("role:master", "connected_slaves:0"))) {
             wrong.add("it is a replica or has one, and must stand alone");
         }
-        if (!wrong.isEmpty()) {
-            throw new IOException(
-                    "HYP-COORD-014 it could lose writes, so that two nodes hold one lock: " + String.join("; ", wrong));
-        }
+        return wrong;
+    }
+
+    private static boolean isFull(Exception failure) {
+        return String.valueOf(failure.getMessage()).contains("OOM ");
     }
 
     private String reason(Exception failure) {
@@ -151,7 +203,7 @@ final class Connections implements AutoCloseable {
         } else if (text.matches("(NOPERM|ERR unknown command).*")) {
             return text + "; allow CONFIG GET, INFO, EVAL, and reading and writing " + access.namespace() + ":*";
         }
-        return text.contains("OOM ") ? text + "; raise its maxmemory" : text;
+        return isFull(failure) ? text + "; raise its maxmemory" : text;
     }
 
     private static void discard(Jedis connection) {

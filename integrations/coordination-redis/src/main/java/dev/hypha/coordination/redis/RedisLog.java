@@ -23,6 +23,10 @@ final class RedisLog implements SharedStore.Log {
     private static final String NAMES = "local leader, head, log, parts = unpack(KEYS)\n";
     private static final String AS_LEADER = "if redis.call('GET', leader) ~= ARGV[1] then return 0 end\n";
 
+    /// A full Redis runs a script to its end if the first write needs no memory. That lets a member lead and shrink the
+    /// log. The field does not exist.
+    private static final String ALSO_IF_FULL = "redis.call('HDEL', head, 'none')\n";
+
     private final Connections connections;
     private final List<byte[]> keys;
 
@@ -68,7 +72,7 @@ final class RedisLog implements SharedStore.Log {
 
     @Override
     public Optional<Leader> lead(String member, Duration time) throws IOException {
-        long term = (Long) run("""
+        long term = (Long) run(ALSO_IF_FULL + """
                 if redis.call('EXISTS', leader) == 1 then return 0 end
                 local term = redis.call('HINCRBY', head, 'term', 1)
                 redis.call('SET', leader, string.format('%d ', term) .. ARGV[1], 'PX', ARGV[2])
@@ -108,7 +112,8 @@ final class RedisLog implements SharedStore.Log {
 
     @Override
     public boolean putPart(Leader leader, String snapshot, int part, byte[] content) throws IOException {
-        return asLeader(leader, "redis.call('HSET', parts, ARGV[2], ARGV[3])", snapshot + "/" + part, content);
+        return asLeader(
+                leader, ALSO_IF_FULL + "redis.call('HSET', parts, ARGV[2], ARGV[3])", snapshot + "/" + part, content);
     }
 
     @Override
@@ -118,7 +123,7 @@ final class RedisLog implements SharedStore.Log {
 
     @Override
     public boolean commitSnapshot(Leader leader, String snapshot, byte[] manifest, long firstKept) throws IOException {
-        return asLeader(leader, """
+        return asLeader(leader, ALSO_IF_FULL + """
                 redis.call('HSET', head, 'manifest', ARGV[3])
                 redis.call('XTRIM', log, 'MINID', ARGV[4])
                 for _, name in ipairs(redis.call('HKEYS', parts)) do

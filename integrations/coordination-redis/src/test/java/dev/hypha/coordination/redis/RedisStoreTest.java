@@ -72,7 +72,7 @@ class RedisStoreTest extends SharedStoreContract {
         try (RedisServer primary = new RedisServer(folder);
                 RedisServer replica =
                         new RedisServer(other, "--replicaof", "127.0.0.1", Integer.toString(primary.port));
-                Jedis observer = new Jedis("127.0.0.1", primary.port)) {
+                Jedis observer = new Jedis("127.0.0.1", primary.port, 60_000)) {
             Await.until(() -> observer.info("replication").contains("connected_slaves:1"));
 
             assertRefused("must stand alone", () -> use(Map.of("url", primary.url())));
@@ -134,5 +134,10 @@ class RedisStoreTest extends SharedStoreContract {
                     assertThrows(IOException.class, () -> use(Map.of("url", managed.url()))),
                     "do not qualify; set coordination.algorithm");
         }
+    }
+
+    @Test
+    void aNoteIsReplacedAndAges() throws Exception {
+        assertKeepsNotes();
     }
 }

@@ -20,7 +20,7 @@ class ReleasedRedisTest {
     /// Writes the fixture into a folder. It has plain commands, which other versions of Redis read too.
     public static void main(String[] arguments) throws Exception {
         try (RedisServer redis = new RedisServer(Path.of(arguments[0]), "--aof-use-rdb-preamble", "no");
-                Jedis client = new Jedis("127.0.0.1", redis.port)) {
+                Jedis client = new Jedis("127.0.0.1", redis.port, 60_000)) {
             StoredLog.write(
                     settings(redis),
                     () -> client.keys("*head").stream().anyMatch(head -> client.hexists(head, "manifest")));

@@ -4,9 +4,11 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Decides where threads may stall: before each access to shared state in the core and the transport.
+/// Decides where threads may stall: before each access to shared state in the core, the transport and the clients
+/// of coordination.
 final class Points {
-    private static final Pattern PACKAGES = Pattern.compile("dev/hypha/(core|transport)/.*");
+    private static final Pattern PACKAGES =
+            Pattern.compile("dev/hypha/(core|transport|coordination/internal/client)/.*");
 
     /// The simulation's own classes take one step at a time. The pool of buffers lasts from seed to seed, so its paths
     /// depend on earlier seeds.

@@ -1,6 +1,7 @@
 package dev.hypha.simulation.standins;
 
 import dev.hypha.simulation.engine.Scheduler;
+import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,6 +30,16 @@ public final class Chance {
     /// Is the argument for a generator that its program makes without one.
     public static long seed() {
         return random().nextLong();
+    }
+
+    @Replaces(SecureRandom.class)
+    public static long nextLong(SecureRandom generator) {
+        return random().nextLong();
+    }
+
+    @Replaces(SecureRandom.class)
+    public static int nextInt(SecureRandom generator) {
+        return random().nextInt();
     }
 
     @Replaces(System.class)

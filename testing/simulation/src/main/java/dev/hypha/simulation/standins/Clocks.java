@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -75,6 +76,24 @@ public final class Clocks {
     @Replaces(CountDownLatch.class)
     public static boolean await(CountDownLatch latch, long time, TimeUnit unit) throws InterruptedException {
         return lookUntil(() -> latch.getCount() == 0, unit.toNanos(time));
+    }
+
+    @Replaces(Semaphore.class)
+    public static boolean tryAcquire(Semaphore semaphore, long time, TimeUnit unit) throws InterruptedException {
+        return lookUntil(() -> semaphore.availablePermits() > 0, unit.toNanos(time)) && semaphore.tryAcquire();
+    }
+
+    @Replaces(CompletableFuture.class)
+    public static <T> CompletableFuture<T> completeOnTimeout(
+            CompletableFuture<T> future, T value, long time, TimeUnit unit) {
+        delayedExecutor(time, unit, Runnable::run).execute(() -> future.complete(value));
+        return future;
+    }
+
+    @Replaces(CompletableFuture.class)
+    public static <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, long time, TimeUnit unit) {
+        delayedExecutor(time, unit, Runnable::run).execute(() -> future.completeExceptionally(new TimeoutException()));
+        return future;
     }
 
     @Replaces(BlockingQueue.class)

@@ -8,7 +8,9 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +115,11 @@ public final class Threads {
     @Replaces(Executors.class)
     public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
         return Executors.newFixedThreadPool(1, factory);
+    }
+
+    @Replaces(Executors.class)
+    public static ExecutorService newCachedThreadPool(ThreadFactory factory) {
+        return new PoolExecutor(0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
     }
 
     @Replaces(LockSupport.class)

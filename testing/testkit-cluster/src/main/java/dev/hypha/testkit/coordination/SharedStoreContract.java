@@ -124,6 +124,21 @@ public abstract class SharedStoreContract {
         assertEquals(List.of(), log.read(14));
     }
 
+    /// Checks a store that keeps notes.
+    protected void assertKeepsNotes() throws Exception {
+        SharedStore store = store();
+        assertEquals(Optional.empty(), store.note("time-0"));
+        store.putNote("time-0", bytes("first"));
+        Eventually.await(() -> store.note("time-0").orElseThrow().age().isPositive());
+
+        long begun = System.nanoTime();
+        store().putNote("time-0", bytes("second"));
+        SharedStore.Note note = store.note("time-0").orElseThrow();
+
+        assertArrayEquals(bytes("second"), note.content());
+        assertTrue(note.age().minusMillis(1).toNanos() <= System.nanoTime() - begun, "a note is never too old");
+    }
+
     /// Checks the message of a refusal, which must not show the password `sesame`.
     protected static void assertRefused(String expected, Executable action) {
         String message = String.valueOf(assertThrows(Exception.class, action).getMessage());

@@ -16,6 +16,7 @@ import dev.hypha.coordination.Routing;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.coordination.Topic;
 import dev.hypha.coordination.TopicStatistics;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.testkit.cluster.ClusterTest;
 import dev.hypha.testkit.cluster.TestCluster;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -132,5 +134,27 @@ class EventBusTest {
         TopicStatistics books = settled(bus);
         assertEquals(sent.get(), books.delivered() + books.dropped());
         assertEquals(seen.stream().distinct().sorted().toList(), seen);
+    }
+
+    @Test
+    void topicsThatWereUsedLongAgoAreForgottenButStillCount() throws Exception {
+        try (LocalRuntime runtime = LocalRuntime.start()) {
+            List<Integer> seen = collect(runtime);
+            EventBus bus = Coordination.of(runtime).events();
+            bus.publish(ORDERS, 1);
+            settled(bus);
+            for (int order = 0; order < 10_100; order++) {
+                bus.publish(Topic.everyone("order." + order, Integer.class), order);
+            }
+
+            await(() -> bus.statistics().size() < 6_000);
+            bus.publish(ORDERS, 2);
+
+            await(() -> seen.equals(List.of(1, 2)));
+            await(() -> NodeBridge.of(runtime)
+                    .metrics()
+                    .read("hypha.coordination.events")
+                    .equals(Map.of("delivered", 2L, "dropped", 10_100L)));
+        }
     }
 }

@@ -17,11 +17,9 @@ import dev.hypha.coordination.internal.state.Spaces;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +34,7 @@ public final class NodeBus implements EventBus {
     private final Exchange exchange;
     private final Background background;
     private final SubscriberTable table;
-    private final Map<String, Publisher> publishers = new ConcurrentHashMap<>();
+    private final Publishers publishers;
     private final Map<Long, Inbox> inboxes = new ConcurrentHashMap<>();
     private final Deque<Rule> rules = new ConcurrentLinkedDeque<>();
     private @Nullable CompletableFuture<?> joined;
@@ -51,14 +49,8 @@ public final class NodeBus implements EventBus {
         this.exchange = exchange;
         this.background = background;
         this.table = new SubscriberTable(node, exchange);
-        node.metrics().provideEach("hypha.coordination.events", () -> {
-            List<TopicStatistics> all = statistics();
-            return Map.of(
-                    "delivered",
-                    all.stream().mapToLong(TopicStatistics::delivered).sum(),
-                    "dropped",
-                    all.stream().mapToLong(TopicStatistics::dropped).sum());
-        });
+        this.publishers = new Publishers(topic -> new Publisher(topic, exchange.self(), this::send), table);
+        node.metrics().provideEach("hypha.coordination.events", publishers::totals);
     }
 
     /// Returns the bus after it has learned the subscribers of the connected nodes, which takes at most a second.
@@ -79,9 +71,7 @@ public final class NodeBus implements EventBus {
                     "an event of '" + topic.name() + "' has " + Spaces.bytes(json) + " bytes, and the limit is "
                             + Command.Transaction.BYTES_MAX + "; send large data by a call or a channel");
         }
-        publishers
-                .computeIfAbsent(topic.name(), name -> new Publisher(name, exchange.self(), this::send))
-                .publish(json, routing(topic), table);
+        publishers.publish(topic.name(), json, routing(topic));
     }
 
     private Routing routing(Topic<?> topic) {
@@ -139,10 +129,7 @@ public final class NodeBus implements EventBus {
 
     @Override
     public List<TopicStatistics> statistics() {
-        return publishers.values().stream()
-                .map(Publisher::statistics)
-                .sorted(Comparator.comparing(TopicStatistics::topic))
-                .toList();
+        return publishers.statistics();
     }
 
     private void send(NodeId to, Message message) {
@@ -179,8 +166,7 @@ public final class NodeBus implements EventBus {
                 .filter(source -> source.via().equals(from))
                 .ifPresent(source -> {
                     if (receipt.flow().publisher().equals(exchange.self())) {
-                        Optional.ofNullable(publishers.get(source.subscriber().topic()))
-                                .ifPresent(publisher -> publisher.confirm(receipt));
+                        publishers.confirm(source.subscriber().topic(), receipt);
                     } else {
                         exchange.send(receipt.flow().publisher(), receipt);
                     }
@@ -193,7 +179,7 @@ public final class NodeBus implements EventBus {
 
     /// Waits up to a second for the last events, so that a program may publish and then close its runtime.
     public void flush() {
-        for (int look = 0; look < 100 && statistics().stream().anyMatch(counts -> counts.waiting() > 0); look++) {
+        for (int look = 0; look < 100 && publishers.areWaiting(); look++) {
             LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
         }
     }
@@ -205,6 +191,6 @@ public final class NodeBus implements EventBus {
     public void tick(long now) {
         table.tick(now);
         inboxes.values().forEach(inbox -> inbox.sendReceipts(now));
-        publishers.values().forEach(publisher -> publisher.tick(now, table));
+        publishers.tick(now);
     }
 }

@@ -27,6 +27,8 @@ final class Publisher {
     private long published;
     private long delivered;
     private long dropped;
+    private volatile long usedAt = System.nanoTime();
+    private boolean isClosed;
 
     Publisher(String topic, NodeId self, BiConsumer<NodeId, Message> sender) {
         this.topic = topic;
@@ -34,7 +36,12 @@ final class Publisher {
         this.sender = sender;
     }
 
-    synchronized void publish(String json, Routing routing, SubscriberTable table) {
+    /// Returns false, and does nothing, if it is closed.
+    synchronized boolean publish(String json, Routing routing, SubscriberTable table) {
+        if (isClosed) {
+            return false;
+        }
+        usedAt = System.nanoTime();
         update(table);
         boolean addressed = false;
         @Nullable OutgoingEvents chosen = null;
@@ -55,6 +62,26 @@ final class Publisher {
         if (!addressed) {
             offer(chosen, json);
         }
+        return true;
+    }
+
+    long usedAt() {
+        return usedAt;
+    }
+
+    /// Whether it has unconfirmed events.
+    synchronized boolean isWaiting() {
+        for (OutgoingEvents outgoing : outgoingEvents.values()) {
+            if (outgoing.waiting() > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    synchronized boolean closeIfIdle() {
+        isClosed = !isWaiting();
+        return isClosed;
     }
 
     private boolean getsCopy(Reply.Subscriber subscriber, Routing routing) {

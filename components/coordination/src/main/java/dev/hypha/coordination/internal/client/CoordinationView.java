@@ -47,6 +47,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// [Coordination] with one timeout and observer.
 public record CoordinationView(Shared node, Requester requester) implements Coordination {
@@ -122,6 +123,10 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
 
     @Override
     public Hold lock(String name, Duration ttl, Duration wait) throws InterruptedException {
+        return claim(name, ttl, wait);
+    }
+
+    private LockClaim claim(String name, Duration ttl, Duration wait) throws InterruptedException {
         return node.claims()
                 .take(requester, name, ttl, wait, holder -> {
                     throw new CoordinationException(
@@ -138,7 +143,7 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
 
     @Override
     public Optional<Hold> tryLock(String name, Duration ttl) throws InterruptedException {
-        return node.claims().take(requester, name, ttl, Duration.ZERO, _ -> {});
+        return node.claims().take(requester, name, ttl, Duration.ZERO, _ -> {}).map(Hold.class::cast);
     }
 
     @Override
@@ -165,13 +170,24 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
     public Subscription stand(String name, Duration ttl, Work work) {
         Command unusedButChecked = new Command.Acquire(
                 new Command.Claim(name, 0), ttl, new Command.Owner(node.self(), Optional.empty()), true);
-        return node.background().repeat("the candidacy for '" + name + "'", () -> {
-            try (Hold hold = lock(name, ttl, ChronoUnit.FOREVER.getDuration())) {
-                hold.onLost(Thread.currentThread()::interrupt);
+        AtomicReference<@Nullable LockClaim> leadership = new AtomicReference<>();
+        Subscription rounds = node.background().repeatThroughDrain("the candidacy for '" + name + "'", () -> {
+            try (LockClaim hold = claim(name, ttl, ChronoUnit.FOREVER.getDuration())) {
+                leadership.set(hold);
+                Thread leader = Thread.currentThread();
+                hold.onLost(() -> {
+                    if (!hold.resignsInOrder()) {
+                        leader.interrupt();
+                    }
+                });
                 work.run(hold);
-                return !hold.valid() || Thread.currentThread().isInterrupted();
+                return !hold.valid() || hold.isRunningOut() || leader.isInterrupted();
             }
         });
+        return () -> {
+            Optional.ofNullable(leadership.get()).ifPresent(LockClaim::resigning);
+            rounds.close();
+        };
     }
 
     @Override

@@ -9,46 +9,54 @@ import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.core.TaskLocks;
 import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 
 /// One claim to a lock: first a waiter, then its [Hold].
-///
-/// Its deadline counts from the moment at which the last confirmed renewal was first sent. The group counts from a
-/// later moment, so the holder always gives up first.
 final class LockClaim implements Hold {
     private static final Logger LOG = NodeLog.of(Hold.class);
-    private static final int RENEWALS_PER_TTL = 4;
-
-    /// The holder ends its TTL this much earlier, because clocks run at slightly different rates.
-    private static final int DRIFT_PERCENT = 2;
+    private static final CompletableFuture<?> NOW = CompletableFuture.completedFuture(true);
 
     private final Requester requester;
     private final Command.Acquire request;
     private final Claims claims;
+    private final LeaseTime time;
     private final ReentrantLock changingTtl = new ReentrantLock();
-    private final List<Runnable> onLost = new ArrayList<>();
-    private final CompletableFuture<Reply> released = new CompletableFuture<>();
-    private State state = State.WAITING;
+    private final HoldUsers users = new HoldUsers();
+    private final HoldActions actions = new HoldActions(users);
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private State state = State.ASKING;
     private long token;
-    private volatile long ttlNanos;
 
     /// Whether a change of the TTL may still be on its way. Guarded by `changingTtl`.
     private boolean unsettled;
 
-    private long confirmedAt = System.nanoTime();
     private boolean renewing;
+
+    /// Whether its holder was told that renewals fail. It is not renewed again, so that the notice holds.
+    private boolean isRunningOut;
+
+    /// Whether its candidacy was closed, which has interrupted its holder.
+    private boolean isResigning;
+
+    /// Whether it ends as soon as its notices are over.
+    private boolean isAbandoned;
+
     private volatile Runnable leaveTask = () -> {};
 
     private enum State {
+        /// Its request has no answer yet, so a renewal could overtake it.
+        ASKING,
         WAITING,
         HELD,
+        /// Its holder was told that it is lost. It stays taken while the holder stops.
+        STOPPING,
         LOST,
         CLOSED
     }
@@ -57,20 +65,23 @@ final class LockClaim implements Hold {
         this.requester = requester;
         this.request = request;
         this.claims = claims;
-        this.ttlNanos = ownNanos(request.ttl());
+        this.time = new LeaseTime(request.ttl());
     }
 
-    private static long ownNanos(Duration ttl) {
-        return ttl.toNanos() / 100 * (100 - DRIFT_PERCENT);
+    /// Records that the group knows the claim.
+    synchronized void queued() {
+        if (state == State.ASKING) {
+            state = State.WAITING;
+        }
     }
 
     /// Turns the claim into a hold, after a renewal if most of its TTL is gone. Returns false if it has expired.
     boolean grant(long granted) throws InterruptedException {
-        if (age() > ttlNanos / 2) {
+        if (isHalfOver()) {
             Result unusedResult = Requester.accepted(Exchange.await(renew()));
         }
         synchronized (this) {
-            if (state == State.WAITING && age() < ttlNanos) {
+            if (state == State.WAITING && !time.isOver()) {
                 state = State.HELD;
                 token = granted;
             }
@@ -80,55 +91,86 @@ final class LockClaim implements Hold {
 
     void endWith(TaskLocks task) {
         TaskLocks.Taken taken = new TaskLocks.Taken(lock(), token(), () -> {
-            var unusedReply = release();
+            if (task.isAbandoned()) {
+                abandon();
+            } else {
+                var _ = end(State.CLOSED);
+            }
         });
         leaveTask = () -> task.remove(taken);
         task.add(taken);
     }
 
-    private synchronized long age() {
-        return System.nanoTime() - confirmedAt;
+    private synchronized boolean isHalfOver() {
+        return time.isHalfOver();
     }
 
     private synchronized long remaining() {
-        return ttlNanos - age();
+        return time.remainingNanos();
     }
 
-    void tick(long now) {
+    private synchronized Duration ttl() {
+        return time.ttl();
+    }
+
+    /// Returns whether a renewal is due. It must be followed by [#renew()] or [#renewed].
+    boolean tick(long now) {
         boolean expired;
+        boolean isOver;
+        boolean runsOut;
         boolean due;
         synchronized (this) {
-            expired = state == State.HELD && !valid();
-            due = isOpen() && !renewing && now - confirmedAt >= ttlNanos / RENEWALS_PER_TTL;
+            expired = isGranted() && time.isOver();
+            isOver = isAbandoned && !actions.hasNoticeLeft();
+            runsOut = isGranted() && actions.giveDueNotices(time.noticeNanos()) && !isRunningOut;
+            isRunningOut |= runsOut;
+            due = (state == State.WAITING || isGranted()) && !renewing && !isRunningOut && time.isRenewalDue(now);
             renewing |= due;
         }
         if (expired) {
-            lose("no renewal was confirmed within its TTL of " + ttlNanos / (100 - DRIFT_PERCENT) / 10_000 + " ms");
-        } else if (due) {
-            var unusedReply = renew();
+            lose("no renewal was confirmed within its TTL of " + ttl().toMillis() + " ms");
+        } else if (isOver) {
+            var _ = end(State.LOST);
+        } else if (runsOut) {
+            LOG.warn("the holder of the lock '{}' is notified to stop: no renewal was confirmed in time", name());
         }
+        return due && !expired && !isOver;
     }
 
-    private CompletableFuture<Reply> renew() {
+    CompletableFuture<Reply> renew() {
         long sentAt = System.nanoTime();
         return requester
                 .router()
                 .propose(new Command.Renew(request.claim()), false, requester.timeout())
                 .thenApply(reply -> {
-                    Result result = ((Reply.Decided) reply).result();
-                    synchronized (this) {
-                        renewing = false;
-                        boolean confirmed = result instanceof Result.Granted || result instanceof Result.Behind;
-                        // A late confirmation must not make a hold valid again after its holder may have seen it end.
-                        if (confirmed && (state == State.WAITING || valid()) && sentAt - confirmedAt > 0) {
-                            confirmedAt = sentAt;
-                        }
-                    }
-                    if (result instanceof Result.Gone) {
-                        lose("the cluster no longer knows it");
-                    }
+                    renewed(((Reply.Decided) reply).result(), sentAt);
                     return reply;
                 });
+    }
+
+    /// Takes the answer to a renewal.
+    void renewed(Result result, long sentAt) {
+        synchronized (this) {
+            renewing = false;
+            boolean confirmed = result instanceof Result.Granted
+                    || result instanceof Result.Behind
+                    || result instanceof Result.Done;
+            // A late confirmation must not make a hold valid again after its holder may have seen it end.
+            if (confirmed && (state == State.WAITING || isTaken())) {
+                time.renewed(sentAt);
+            }
+        }
+        if (result instanceof Result.Gone) {
+            lose("the cluster no longer knows it");
+        }
+    }
+
+    Requester requester() {
+        return requester;
+    }
+
+    Command.Claim claim() {
+        return request.claim();
     }
 
     @Override
@@ -139,11 +181,13 @@ final class LockClaim implements Hold {
             if (unsettled) { // a shorter TTL must not overtake this one
                 Exchange.await(requester.router().afterEarlierProposals());
             }
-            long before = ttlNanos;
             long sentAt = System.nanoTime();
-            // The group may use a shorter TTL before its answer is here, or without an answer.
-            if (!countWith(Math.min(before, ownNanos(ttl)), sentAt)) {
-                throw notHeld();
+            synchronized (this) {
+                checkNotice(actions.longestNotice(), ttl);
+                if (!valid() || isRunningOut) {
+                    throw notHeld();
+                }
+                time.changing(ttl, sentAt);
             }
             unsettled = true;
             Result result = requester.propose(command);
@@ -155,22 +199,11 @@ final class LockClaim implements Hold {
                 if (!valid()) {
                     throw notHeld();
                 }
-                ttlNanos = ownNanos(ttl);
-                confirmedAt = sentAt;
+                time.changed(ttl, sentAt);
             }
         } finally {
             changingTtl.unlock();
         }
-    }
-
-    /// Changes the TTL so that the deadline does not move later. Returns false if the hold has ended.
-    private synchronized boolean countWith(long shorterNanos, long now) {
-        if (!valid()) {
-            return false;
-        }
-        confirmedAt = now + Math.min(0, confirmedAt + ttlNanos - now - shorterNanos);
-        ttlNanos = shorterNanos;
-        return true;
     }
 
     private CoordinationException notHeld() {
@@ -179,37 +212,84 @@ final class LockClaim implements Hold {
     }
 
     private void lose(String why) {
-        if (end(State.LOST) == State.HELD) {
+        State before = end(State.LOST);
+        if (before == State.HELD || before == State.STOPPING) {
             claims.countLoss();
-            LOG.warn("the lock '{}' with token {} is lost: {}", lock(), token(), why);
+            synchronized (this) {
+                LOG.warn("the lock '{}' with token {} is lost: {}", name(), token, why);
+            }
         }
     }
 
-    /// Ends the claim against the holder's will.
-    CompletableFuture<Reply> abandon() {
-        State unusedBefore = end(State.LOST);
-        return released;
+    /// Tells the holder that the runtime closes. One that wants no notice learns it as a loss.
+    synchronized void askToStop() {
+        if (state == State.HELD && actions.longestNotice().isZero()) {
+            state = State.STOPPING;
+            actions.lost();
+        } else if (state == State.HELD && !isResigning) {
+            actions.giveAllNotices();
+        }
+    }
+
+    /// Records that its candidacy is closed. A second interrupt would break its last writes.
+    synchronized void resigning() {
+        isResigning = true;
+    }
+
+    /// Whether its holder stops already, and can still write meanwhile.
+    synchronized boolean resignsInOrder() {
+        return isResigning && isTaken();
+    }
+
+    /// Whether its holder may still work under it.
+    boolean isInUse(Predicate<Thread> canGoOn) {
+        List<Thread> threads;
+        synchronized (this) {
+            if (!isGranted() || actions.longestNotice().isPositive()) {
+                return isGranted();
+            }
+            threads = users.threads();
+        }
+        return threads.stream().anyMatch(canGoOn);
+    }
+
+    /// Ends a hold against its holder's will, after the notice that it has asked for.
+    void abandon() {
+        synchronized (this) {
+            if (!isGranted()) {
+                return;
+            } else if (state == State.HELD) {
+                actions.giveAllNotices();
+                isAbandoned = actions.hasNoticeLeft();
+            }
+            if (isAbandoned) {
+                return;
+            }
+        }
+        drop();
+    }
+
+    /// Ends the claim now, against its holder's will.
+    void drop() {
+        var _ = end(State.LOST);
     }
 
     /// Ends a claim whose request may still be on its way. That request can overtake the release, and take the lock for
     /// nobody. So the release is sent again once the group would refuse the request.
     void giveUp() {
         CompletableFuture<?> earlier = requester.router().afterEarlierProposals();
-        boolean mayBeOvertaken = !earlier.isDone();
-        var unusedReply = release();
-        if (mayBeOvertaken) {
-            var unusedStage = earlier.thenCompose(_ -> sendRelease());
+        if (!earlier.isDone()) {
+            var _ = sendRelease(earlier);
         }
+        var _ = end(State.CLOSED);
     }
 
-    private CompletableFuture<Reply> sendRelease() {
-        return requester.router().propose(new Command.Release(request.claim()), false, requester.timeout());
-    }
-
-    /// Ends the claim without waiting.
-    CompletableFuture<Reply> release() {
-        State unusedBefore = end(State.CLOSED);
-        return released;
+    private CompletableFuture<?> sendRelease(CompletableFuture<?> after) {
+        Duration ttl;
+        synchronized (this) {
+            ttl = time.longestTtl();
+        }
+        return claims.releases().add(requester, request.claim(), ttl, after);
     }
 
     /// Returns the state before.
@@ -217,46 +297,78 @@ final class LockClaim implements Hold {
         State before;
         synchronized (this) {
             before = state;
-            if (!isOpen()) {
+            if (state == State.LOST || state == State.CLOSED) {
                 return before;
             }
             state = how;
             if (how == State.LOST) {
-                onLost.forEach(Thread::startVirtualThread);
+                actions.lost();
             }
         }
-        var unusedStage = sendRelease().thenAccept(reply -> {
-            claims.ended(this);
-            released.complete(reply);
-        });
+        var _ = sendRelease(NOW).whenComplete((_, _) -> released.complete(true));
+        claims.ended(this);
         return before;
     }
 
-    private boolean isOpen() {
-        return state == State.WAITING || state == State.HELD;
+    synchronized boolean isGranted() {
+        return state == State.HELD || state == State.STOPPING;
     }
 
-    @Override
-    public String lock() {
+    /// Whether no other claim can have the lock.
+    synchronized boolean isTaken() {
+        return isGranted() && !time.isOver();
+    }
+
+    /// Whether the holder was told that it is about to lose the lock.
+    synchronized boolean isRunningOut() {
+        return isRunningOut;
+    }
+
+    String name() {
         return request.claim().lock();
     }
 
     @Override
+    public synchronized String lock() {
+        users.addCurrent();
+        return name();
+    }
+
+    @Override
     public synchronized long token() {
+        users.addCurrent();
         return token;
     }
 
     @Override
     public synchronized boolean valid() {
-        return state == State.HELD && age() < ttlNanos;
+        users.addCurrent();
+        return state == State.HELD && !time.isOver();
     }
 
     @Override
     public synchronized void onLost(Runnable action) {
-        if (state == State.LOST) {
-            Thread.startVirtualThread(action);
-        } else {
-            onLost.add(action);
+        users.addCurrent();
+        actions.onLost(action);
+    }
+
+    @Override
+    public synchronized void beforeLoss(Duration notice, Runnable action) {
+        if (!notice.isPositive()) {
+            throw new IllegalArgumentException("the notice for a lock must be positive, was " + notice);
+        }
+        checkNotice(notice, ttl());
+        if (state != State.CLOSED) {
+            actions.beforeLoss(notice, action);
+        }
+    }
+
+    /// With more, a renewal that is only a little late would end the hold.
+    private void checkNotice(Duration notice, Duration ttl) {
+        if (notice.multipliedBy(2).compareTo(ttl) > 0) {
+            throw new IllegalArgumentException(
+                    "a notice of " + notice.toMillis() + " ms needs twice that as the TTL, and the lock '" + name()
+                            + "' has " + ttl.toMillis() + " ms; use a longer TTL");
         }
     }
 
@@ -267,17 +379,18 @@ final class LockClaim implements Hold {
         if (remaining <= 0) {
             lose("its TTL had passed when it was closed");
         }
+        var _ = end(State.CLOSED);
         try {
-            release().get(remaining, TimeUnit.NANOSECONDS);
+            released.get(remaining, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
-            LOG.debug("the lock '{}' ends with its TTL", lock(), e);
+            LOG.debug("the lock '{}' ends with its TTL", name(), e);
         }
     }
 
     @Override
-    public String toString() {
-        return "the hold of '" + lock() + "' with token " + token();
+    public synchronized String toString() {
+        return "the hold of '" + name() + "' with token " + token;
     }
 }

@@ -5,6 +5,7 @@ import dev.hypha.coordination.CoordinationException.Kind;
 import dev.hypha.coordination.Reads;
 import dev.hypha.coordination.internal.net.Directory;
 import dev.hypha.coordination.internal.net.Exchange;
+import dev.hypha.coordination.internal.net.OpenRequest;
 import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Command;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// Brings requests to the leaders of groups, and repeats them until their deadline. Thread safe; never blocks.
 ///
 /// A request that is not answered quickly is also sent to another member, because its leader may be paused. The first
-/// final reply to any attempt counts.
+/// final reply to any attempt counts. A member that still has the request gets no copy.
 public final class Router implements Routes {
     private static final long RESEND_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -126,6 +127,11 @@ public final class Router implements Routes {
         return Math.max(1, directory.groups());
     }
 
+    @Override
+    public boolean renewsTogether() {
+        return true;
+    }
+
     public void tick(long now) {
         pendingRequests.forEach(pending -> pending.tick(now));
     }
@@ -148,6 +154,7 @@ public final class Router implements Routes {
         private final Duration timeout;
         private final long begun = System.nanoTime();
         private final Map<NodeId, String> troubles = new TreeMap<>();
+        private final Map<NodeId, OpenRequest> sent = new TreeMap<>();
         private Request.Action action;
         private @Nullable GroupSession session;
         private int attempts;
@@ -204,8 +211,11 @@ public final class Router implements Routes {
                                 ? Reply.notUpgraded(List.of(attempt.to()))
                                 : Reply.failed("node " + attempt.to() + " runs an older release"));
             } else if (attempt != null) {
-                var unusedStage = exchange.ask(attempt.to(), attempt.request(), ATTEMPT_TIMEOUT)
-                        .thenAccept(answer -> answered(attempt, hint != null, answer));
+                OpenRequest open = exchange.open(attempt.to(), attempt.request(), ATTEMPT_TIMEOUT);
+                synchronized (this) {
+                    sent.put(attempt.to(), open);
+                }
+                var unusedStage = open.reply().thenAccept(answer -> answered(attempt, hint != null, answer));
             }
         }
 
@@ -231,8 +241,14 @@ public final class Router implements Routes {
                     || action instanceof Request.Reload
                     || (action instanceof Request.Read read && read.query().waits());
             nextAt = System.nanoTime() + (waits ? WAITING_RESEND_NANOS : RESEND_NANOS);
-            troubles.putIfAbsent(to, "node " + to + " does not answer");
-            return new Attempt(++attempts, known, to, new Request.ToGroup(known.group, action));
+            return isUnderWayAt(to)
+                    ? null
+                    : new Attempt(++attempts, known, to, new Request.ToGroup(known.group, action));
+        }
+
+        private boolean isUnderWayAt(NodeId node) {
+            @Nullable OpenRequest open = sent.get(node);
+            return open != null && open.isUnderWay();
         }
 
         private @Nullable GroupSession session() {
@@ -247,14 +263,21 @@ public final class Router implements Routes {
             return session;
         }
 
-        /// Takes the nodes that have a replica in turn.
+        /// Takes the nodes that have a replica in turn, and first those that do not have the request.
         private @Nullable NodeId guess(int number) {
             List<NodeId> hosts = directory.hosts(number);
+            for (int skipped = 1;
+                    skipped < hosts.size() && isUnderWayAt(hosts.get(guesses % hosts.size()));
+                    skipped++) {
+                guesses++;
+            }
             return hosts.isEmpty() ? null : hosts.get(guesses++ % hosts.size());
         }
 
         private void answered(Attempt attempt, boolean hinted, Reply answer) {
-            if (answer instanceof Reply.Decided || answer instanceof Reply.Compared) {
+            if (answer instanceof Reply.Decided
+                    || answer instanceof Reply.Compared
+                    || answer instanceof Reply.Renewed) {
                 attempt.session().leader = attempt.to();
                 reply.complete(answer);
                 return;
@@ -288,10 +311,20 @@ public final class Router implements Routes {
 
         private synchronized String explain() {
             String within = " within " + timeout.toMillis() + " ms: ";
-            if (session != null && attempts > 0) {
-                return "no leader of group " + session.group + " answered" + within
-                        + String.join("; ", troubles.values())
-                        + ". A majority of its members, or their etcd or Redis, must run; see 'hypha coordination status'"
+            int received = sent.values().stream()
+                    .mapToInt(OpenRequest::receivedBytes)
+                    .max()
+                    .orElse(0);
+            if (received > 0) {
+                return "a long answer has not arrived" + within + received / 1000
+                        + " kB of it have. Read less at once, or allow more time with Coordination.within";
+            } else if (session != null && attempts > 0) {
+                sent.keySet().forEach(node -> troubles.putIfAbsent(node, "node " + node + " does not answer"));
+                String reasons = String.join("; ", troubles.values());
+                return "no leader of group " + session.group + " answered" + within + reasons
+                        + (reasons.contains("HYP-") // which comes with its own remedy
+                                ? ""
+                                : ". A majority of its members, or their etcd or Redis, must run; see 'hypha coordination status'")
                         + (action instanceof Request.Propose ? ". The change may still take effect" : "");
             }
             return "coordination was not available" + within

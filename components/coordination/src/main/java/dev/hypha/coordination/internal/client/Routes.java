@@ -27,6 +27,11 @@ public interface Routes {
 
     int groups();
 
+    /// Whether [#send] takes a [Request.RenewAll].
+    default boolean renewsTogether() {
+        return false;
+    }
+
     /// The exception for an operation that is not possible.
     ///
     /// @param message with its code

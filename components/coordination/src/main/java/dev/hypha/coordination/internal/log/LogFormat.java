@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /// What a shared store keeps. Each record begins with the version of this format, and ends with a CRC32C.
@@ -19,17 +20,58 @@ public final class LogFormat {
     private static final int VERSION = 1;
 
     /// The facts that are fixed at the first start.
-    public record Founding(long id, int groups) {
+    ///
+    /// @param cluster its name; earlier releases neither write nor read it
+    public record Founding(long id, int groups, Optional<String> cluster) {
         public byte[] bytes() {
             return write(out -> {
                 out.writeLong(id);
                 out.writeInt(groups);
+                if (cluster.isPresent()) {
+                    out.writeUTF(cluster.get());
+                }
             });
         }
 
         public static Founding of(byte[] bytes) throws IOException {
-            DataInput in = open(bytes, "the first record");
-            return new Founding(in.readLong(), in.readInt());
+            DataInputStream in = open(bytes, "the first record");
+            return new Founding(
+                    in.readLong(), in.readInt(), in.available() > 0 ? Optional.of(in.readUTF()) : Optional.empty());
+        }
+    }
+
+    /// The note of a leader that says what time its group had when the note was written.
+    public record Time(long term, long millis) {
+        public byte[] bytes() {
+            return write(out -> {
+                out.writeLong(term);
+                out.writeLong(millis);
+            });
+        }
+
+        public static Time of(byte[] bytes) throws IOException {
+            DataInput in = open(bytes, "the note of the time");
+            return new Time(in.readLong(), in.readLong());
+        }
+    }
+
+    /// The note of a member that asks a leader, which it cannot reach, for its groups.
+    ///
+    /// @param side how many members it reaches, with itself
+    /// @param reachesFirst whether the leader of group 0 is among them
+    public record Challenge(String member, String leader, int side, boolean reachesFirst) {
+        public byte[] bytes() {
+            return write(out -> {
+                out.writeUTF(member);
+                out.writeUTF(leader);
+                out.writeInt(side);
+                out.writeBoolean(reachesFirst);
+            });
+        }
+
+        public static Challenge of(byte[] bytes) throws IOException {
+            DataInput in = open(bytes, "the note of a challenge");
+            return new Challenge(in.readUTF(), in.readUTF(), in.readInt(), in.readBoolean());
         }
     }
 

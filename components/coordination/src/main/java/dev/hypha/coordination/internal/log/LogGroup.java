@@ -4,7 +4,6 @@ import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.ProposalEvent;
 import dev.hypha.coordination.Reads;
 import dev.hypha.coordination.internal.log.LogFormat.Batch;
-import dev.hypha.coordination.internal.log.LogFormat.Manifest;
 import dev.hypha.coordination.spi.Group;
 import dev.hypha.coordination.spi.GroupState;
 import dev.hypha.coordination.spi.Replica;
@@ -14,7 +13,6 @@ import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,8 +44,6 @@ public final class LogGroup<C, R> implements Group<C, R> {
     /// With one more command, an entry stays below the 1.5 MB that etcd takes.
     private static final int BATCH_BYTES = 700_000;
 
-    private static final int PART_BYTES = 1_000_000;
-
     /// What all groups of a member share.
     ///
     /// @param members the members that it knows of, with itself
@@ -54,9 +51,9 @@ public final class LogGroup<C, R> implements Group<C, R> {
             String member,
             Duration electionTimeout,
             int batchSize,
-            long snapshotBytes,
+            LongSupplier snapshotBytes,
             Supplier<List<String>> members) {
-        Duration leaseTime() {
+        public Duration leaseTime() {
             return electionTimeout.multipliedBy(2);
         }
 
@@ -65,12 +62,22 @@ public final class LogGroup<C, R> implements Group<C, R> {
         }
     }
 
+    /// Is told when this member has applied all entries of earlier terms, before it takes commands.
+    public interface TermListener {
+        /// Called by the thread of the log.
+        ///
+        /// @param hasSeenLastEntry whether this member has read the last entry soon after it was written
+        void begins(long term, boolean hasSeenLastEntry);
+    }
+
     private record Proposal<C, R>(C command, CompletableFuture<Commit<R>> commit) {}
 
     private final SharedStore.Log log;
     private final Replica<C, R> replica;
     private final Settings settings;
     private final LogReader<C, R> reader;
+    private final Snapshots snapshots;
+    private final TermListener terms;
     private final Thread thread;
     private final BlockingQueue<Proposal<C, R>> proposals = new LinkedBlockingQueue<>();
     private final AtomicReference<Optional<String>> successor = new AtomicReference<>(Optional.empty());
@@ -79,19 +86,24 @@ public final class LogGroup<C, R> implements Group<C, R> {
     private volatile GroupState.Leadership seen = new GroupState.Leadership(0, Optional.empty(), 0);
     private volatile long committed;
     private volatile String trouble = "";
+    private volatile String leaderTrouble = "";
     private volatile boolean hasStopped;
     private volatile boolean isLeaving;
     private volatile boolean isClosed;
     private boolean isSettled;
     private long leaderSeenAt = System.nanoTime();
-    private @Nullable Thread uploading;
+
+    /// The last entry that was there when this member began or reached the store again; -1 until it knows that.
+    private long firstSeen = -1;
 
     /// Creates a group. It begins with [#start].
-    public LogGroup(String name, SharedStore.Log log, Replica<C, R> replica, Settings settings) {
+    public LogGroup(String name, SharedStore.Log log, Replica<C, R> replica, Settings settings, TermListener terms) {
         this.log = log;
         this.replica = replica;
         this.settings = settings;
+        this.terms = terms;
         this.reader = new LogReader<>(log, replica);
+        this.snapshots = new Snapshots(log, replica, reader, settings.snapshotBytes(), () -> isClosed);
         this.thread = Thread.ofPlatform()
                 .daemon()
                 .name("hypha-coordination-log-" + name)
@@ -134,20 +146,36 @@ public final class LogGroup<C, R> implements Group<C, R> {
         if (wantsReload.getAndSet(false)) {
             stepDown();
             reader.reset();
+            firstSeen = -1;
         } else if (own == null) {
             follow();
         } else if (own.isOver() || isLeaving) {
             stepDown();
-        } else if (isSettled) {
-            lead(own);
         } else {
-            settle(own);
+            write(own);
+        }
+    }
+
+    private void write(Leadership own) throws IOException, InterruptedException, LogReader.WentBack {
+        try {
+            if (isSettled) {
+                lead(own);
+            } else {
+                settle(own);
+            }
+        } catch (SharedStore.Full e) {
+            if (!snapshots.shrink(own.leader)) {
+                throw e;
+            }
         }
     }
 
     private SharedStore.Head readHead() throws IOException {
         SharedStore.Head head = log.head();
         committed = head.last();
+        if (firstSeen < 0 || (!trouble.isEmpty() && head.last() > reader.applied())) {
+            firstSeen = head.last();
+        }
         see(head.leader());
         return head;
     }
@@ -195,7 +223,13 @@ public final class LogGroup<C, R> implements Group<C, R> {
         reader.catchUp(head);
         if (!head.leader().equals(Optional.of(own.leader))) {
             stepDown();
-        } else if (append(own, "", List.of(), List.of())) {
+            return;
+        }
+        boolean hasSeenLastEntry = reader.lastWithCommands() > firstSeen;
+        if (append(own, "", List.of(), List.of())) {
+            if (!own.isReady) {
+                terms.begins(own.leader.term(), hasSeenLastEntry);
+            }
             trouble = "";
             own.isReady = true;
         }
@@ -215,7 +249,7 @@ public final class LogGroup<C, R> implements Group<C, R> {
         String next = successor.get().orElse("");
         try {
             if ((!batch.isEmpty() || !next.isEmpty()) && append(own, next, batch, encoded)) {
-                snapshotIfDue(own);
+                snapshots.takeIfDue(own.leader);
                 if (!next.isEmpty()) {
                     stepDown();
                 }
@@ -251,48 +285,6 @@ public final class LogGroup<C, R> implements Group<C, R> {
         return true;
     }
 
-    /// A large state waits for as many bytes of entries, so that its snapshots do not multiply what the store receives.
-    private void snapshotIfDue(Leadership own) {
-        long distance = Math.max(settings.snapshotBytes(), (reader.snapshotParts() - 1L) * PART_BYTES);
-        if (reader.bytes() >= distance && (uploading == null || !uploading.isAlive())) {
-            byte[] state = replica.snapshot();
-            Manifest manifest = new Manifest(
-                    reader.applied(),
-                    reader.last().id(),
-                    Math.ceilDiv(state.length, PART_BYTES),
-                    LogFormat.checksum(state, state.length));
-            // The entries since the previous snapshot stay, so that followers need not load this one.
-            long firstKept = reader.snapshotIndex();
-            reader.snapshotTaken(manifest.index(), manifest.parts());
-            uploading = Thread.ofPlatform()
-                    .daemon()
-                    .name(thread.getName() + "-snapshot")
-                    .start(() -> upload(own.leader, state, manifest, firstKept));
-        }
-    }
-
-    private void upload(Leader leader, byte[] state, Manifest manifest, long firstKept) {
-        try {
-            for (int part = 0; part < manifest.parts(); part++) {
-                if (!log.putPart(
-                        leader,
-                        manifest.snapshot(),
-                        part,
-                        Arrays.copyOfRange(
-                                state, part * PART_BYTES, Math.min(state.length, (part + 1) * PART_BYTES)))) {
-                    return;
-                }
-            }
-            var _ = log.commitSnapshot(leader, manifest.snapshot(), manifest.bytes(), firstKept);
-        } catch (IOException e) {
-            if (!isClosed) {
-                LOG.warn(
-                        "a snapshot of coordination was not stored, so its log grows until the next one: {}",
-                        e.getMessage());
-            }
-        }
-    }
-
     private void stepDown() {
         Leadership own = leadership;
         leadership = null;
@@ -312,6 +304,16 @@ public final class LogGroup<C, R> implements Group<C, R> {
     /// Makes the replica forget its state, and read it again from the store.
     public void reload() {
         wantsReload.set(true);
+    }
+
+    /// The member that the store has last named as the leader.
+    public Optional<String> leader() {
+        return trouble.isEmpty() ? seen.leader() : Optional.empty();
+    }
+
+    /// Says why that leader is of no use to this member, or with an empty text that it is.
+    public void leaderTrouble(String why) {
+        leaderTrouble = why;
     }
 
     /// Gives the leadership up for good.
@@ -383,7 +385,7 @@ public final class LogGroup<C, R> implements Group<C, R> {
 
     @Override
     public GroupState state() {
-        String why = trouble;
+        String why = trouble.isEmpty() && leadership == null ? leaderTrouble : trouble;
         GroupState.Leadership current = seen;
         return new GroupState(
                 hasStopped

@@ -30,6 +30,7 @@ final class LogReader<C, R> {
     /// The size of the entries after the newest snapshot.
     private volatile long bytes;
 
+    private long lastWithCommands;
     private long snapshotIndex;
     private int snapshotParts;
 
@@ -48,6 +49,11 @@ final class LogReader<C, R> {
 
     Batch last() {
         return last;
+    }
+
+    /// The index of the last entry that it has applied and that was not empty.
+    long lastWithCommands() {
+        return lastWithCommands;
     }
 
     long snapshotIndex() {
@@ -113,6 +119,7 @@ final class LogReader<C, R> {
                 .map(command -> replica.apply(index, command, 0))
                 .toList();
         last = batch;
+        lastWithCommands = commands.isEmpty() ? lastWithCommands : index;
         applied = index;
         long grown = bytes + length;
         bytes = grown;

@@ -4,6 +4,7 @@ import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.spi.internal.FailureSeries;
 import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.Set;
@@ -17,7 +18,7 @@ import org.slf4j.Logger;
 public final class Background {
     private static final Logger LOG = NodeLog.of(Coordination.class);
 
-    private final Set<Subscription> running = ConcurrentHashMap.newKeySet();
+    private final Set<Loop> running = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     /// One round of a thread's work.
@@ -31,7 +32,15 @@ public final class Background {
     ///
     /// @param what the subject of log lines, and the name of the thread
     public Subscription repeat(String what, Round round) {
-        Loop loop = new Loop(what, round);
+        return start(new Loop(what, round, false));
+    }
+
+    /// The same for work under a lock, which its hold ends when the runtime drains.
+    public Subscription repeatThroughDrain(String what, Round round) {
+        return start(new Loop(what, round, true));
+    }
+
+    private Subscription start(Loop loop) {
         running.add(loop);
         loop.rounds.start();
         return loop;
@@ -46,6 +55,12 @@ public final class Background {
         }
     }
 
+    /// Lets no further round begin, and interrupts all but those of [#repeatThroughDrain].
+    public void drain() {
+        closed = true;
+        running.stream().filter(each -> !each.outlastsDrain).forEach(Subscription::close);
+    }
+
     public void close() {
         closed = true;
         running.forEach(Subscription::close);
@@ -54,10 +69,12 @@ public final class Background {
     private final class Loop implements Subscription {
         private final String what;
         private final Round round;
+        private final boolean outlastsDrain;
         private final BackgroundLoop rounds;
-        private boolean failing;
+        private final FailureSeries refusals = new FailureSeries();
 
-        Loop(String what, Round round) {
+        Loop(String what, Round round, boolean outlastsDrain) {
+            this.outlastsDrain = outlastsDrain;
             this.what = what;
             this.round = round;
             this.rounds = new BackgroundLoop(
@@ -65,19 +82,27 @@ public final class Background {
         }
 
         private Duration runRound() throws Exception {
+            long begun = System.nanoTime();
             try {
                 if (closed || !round.run()) {
                     running.remove(this);
                     return BackgroundLoop.END;
                 }
-                failing = false;
+                refusals.end();
                 return Duration.ZERO;
             } catch (CoordinationException e) {
-                if (!failing && !closed && running.contains(this)) {
+                if (e.kind() != CoordinationException.Kind.CLOSED
+                        && !closed
+                        && running.contains(this)
+                        && refusals.isNew(e, Duration.ofNanos(System.nanoTime() - begun))) {
                     LOG.warn("{} keeps trying: {}", what, e.getMessage());
                 }
-                failing = true;
                 return Duration.ofSeconds(1);
+            } catch (Exception e) {
+                if (closed) { // as the work of a leader may fail when it is interrupted
+                    return BackgroundLoop.END;
+                }
+                throw e;
             } catch (Error e) {
                 throw new ExecutionException(e); // a listener that keeps failing must not end the node
             }

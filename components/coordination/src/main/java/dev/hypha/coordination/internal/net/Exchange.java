@@ -26,10 +26,9 @@ public final class Exchange {
     private final NodeId self;
     private final Function<Request, CompletableFuture<Reply>> local;
     private final AtomicLong ids = new AtomicLong(ThreadLocalRandom.current().nextLong(1L << 48));
-    private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
+    private final Map<Long, OpenRequest> pending = new ConcurrentHashMap<>();
+    private final LongAnswers longAnswers = new LongAnswers(this::send);
     private volatile boolean closed;
-
-    private record Pending(NodeId to, long deadline, CompletableFuture<Reply> reply) {}
 
     /// Creates an exchange that passes requests for its own node to `local`.
     public Exchange(NodeBridge node, Function<Request, CompletableFuture<Reply>> local) {
@@ -46,15 +45,19 @@ public final class Exchange {
         return node.peers();
     }
 
-    /// The latest format of coordination that a node knows, or empty if it is not connected.
+    /// The latest format of coordination that a node knows, or empty if it is not connected. The third has only
+    /// further messages, and stores nothing new.
     public OptionalInt formatOf(NodeId other) {
         if (other.equals(self)) {
-            return OptionalInt.of(2);
+            return OptionalInt.of(3);
         }
         @Nullable PeerInfo peer = peers().get(other);
-        return peer == null
-                ? OptionalInt.empty()
-                : OptionalInt.of((peer.features() & Features.COORDINATION_2) == 0 ? 1 : 2);
+        if (peer == null) {
+            return OptionalInt.empty();
+        } else if ((peer.features() & Features.COORDINATION_3) != 0) {
+            return OptionalInt.of(3);
+        }
+        return OptionalInt.of((peer.features() & Features.COORDINATION_2) == 0 ? 1 : 2);
     }
 
     public boolean send(NodeId to, Message message) {
@@ -63,9 +66,14 @@ public final class Exchange {
 
     /// Sends a request. The result is a [Reply.Retry] if there is no answer in time; it never fails.
     public CompletableFuture<Reply> ask(NodeId to, Request request, Duration timeout) {
+        return open(to, request, timeout).reply();
+    }
+
+    /// Sends a request that its sender may want to repeat.
+    public OpenRequest open(NodeId to, Request request, Duration timeout) {
         long id = ids.incrementAndGet();
-        CompletableFuture<Reply> reply = new CompletableFuture<>();
-        pending.put(id, new Pending(to, System.nanoTime() + timeout.toNanos(), reply));
+        OpenRequest open = new OpenRequest(to, timeout);
+        pending.put(id, open);
         if (closed) {
             answered(to, id, Reply.failed("the runtime is closed"));
         } else if (to.equals(self)) {
@@ -73,12 +81,44 @@ public final class Exchange {
         } else if (!send(to, new Message.Ask(id, request))) {
             answered(to, id, Reply.failed("node " + to + " is not connected"));
         }
-        return reply;
+        return open;
+    }
+
+    /// Answers the request of another node.
+    public void answer(PeerInfo asker, long id, Reply reply) {
+        NodeId to = asker.hello().node();
+        byte[] bytes = Message.CODEC.encode(new Message.Answer(id, reply));
+        if (bytes.length < LongAnswers.BYTES_MIN || (asker.features() & Features.COORDINATION_3) == 0) {
+            node.send(SERVICE, to, bytes);
+        } else if (!longAnswers.add(to, id, bytes)) {
+            send(to, new Message.Answer(id, Reply.failed("node " + self + " is busy with other long answers")));
+        }
+    }
+
+    public void sendPage(NodeId to, long id) {
+        longAnswers.sendPage(to, id);
+    }
+
+    public void received(NodeId from, Message.Page page) {
+        @Nullable OpenRequest asked = pending.get(page.id());
+        if (asked == null || !asked.to.equals(from) || !asked.add(page)) {
+            return;
+        }
+        if (asked.receivedBytes() < page.total()) {
+            send(from, new Message.PageWanted(page.id()));
+        } else if (Message.CODEC.decode(asked.takeBytes()) instanceof Message.Answer(long id, Reply reply)) {
+            answered(from, id, reply);
+        }
+    }
+
+    /// Records that messages to or from a node may have been lost.
+    public void connectionsChanged(NodeId peer) {
+        pending.values().stream().filter(each -> each.to.equals(peer)).forEach(OpenRequest::connectionsChanged);
     }
 
     public void answered(NodeId from, long id, Reply reply) {
-        @Nullable Pending asked = pending.get(id);
-        if (asked != null && asked.to().equals(from) && pending.remove(id, asked)) {
+        @Nullable OpenRequest asked = pending.get(id);
+        if (asked != null && asked.to.equals(from) && pending.remove(id, asked)) {
             asked.reply().complete(reply);
         }
     }
@@ -90,10 +130,11 @@ public final class Exchange {
 
     public void tick(long now) {
         pending.forEach((id, asked) -> {
-            if (closed || now - asked.deadline() >= 0) {
-                answered(asked.to(), id, Reply.failed("node " + asked.to() + " does not answer"));
+            if (closed || asked.isOverdue(now)) {
+                answered(asked.to, id, Reply.failed("node " + asked.to + " does not answer"));
             }
         });
+        longAnswers.tick(now);
     }
 
     public void close() {

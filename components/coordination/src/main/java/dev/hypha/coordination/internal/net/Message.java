@@ -11,6 +11,13 @@ public sealed interface Message {
 
     record Answer(long id, Reply reply) implements Message {}
 
+    /// A part of the bytes of a long [Answer].
+    @SuppressWarnings("ArrayRecordComponent") // it is only sent
+    record Page(long id, int offset, int total, byte[] bytes) implements Message {}
+
+    /// Confirms a page, which makes room for the next one.
+    record PageWanted(long id) implements Message {}
+
     /// The events of one publishing node for one subscriber. Between two clients, a worker forwards them.
     ///
     /// @param id a random number, which changes when the publisher starts over

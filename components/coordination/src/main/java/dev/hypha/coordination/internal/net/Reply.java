@@ -37,6 +37,11 @@ public sealed interface Reply {
     /// @param index the position in the log, if it is that of a command
     record Decided(Result result, long index, List<ProposalEvent.Acknowledged> votes) implements Reply {}
 
+    /// All claims are renewed, except those that the group no longer knows.
+    ///
+    /// @param gone their ids
+    record Renewed(List<Long> gone) implements Reply {}
+
     /// The request should be repeated, to the leader if it is known.
     record Retry(Optional<NodeId> leader, String why) implements Reply {}
 

@@ -5,6 +5,7 @@ import dev.hypha.coordination.Reads;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Entry;
 import dev.hypha.coordination.internal.state.Query;
+import java.util.List;
 
 /// What a node asks of another one.
 public sealed interface Request {
@@ -31,6 +32,7 @@ public sealed interface Request {
                 case Order order -> order.verb() == Verb.RELOAD ? 2 : 1;
                 case Compare _ -> 1;
                 case MoveLeader _, Reload _ -> 2;
+                case RenewAll _ -> 3;
             };
         }
     }
@@ -39,6 +41,9 @@ public sealed interface Request {
     ///
     /// @param votes whether the reply should list the acknowledgements
     record Propose(Entry.Origin origin, Command command, boolean votes) implements Action {}
+
+    /// Commits a [Command.Renew] for each claim, which is all that the log shows of it. Answered with [Reply.Renewed].
+    record RenewAll(List<Command.Claim> claims) implements Action {}
 
     record Read(Query query, Reads reads) implements Action {}
 

@@ -64,10 +64,7 @@ public final class ClusterServer implements Server {
             Thread.ofPlatform().daemon().name("hypha-coordination-", 1).factory());
     private volatile Optional<BootstrapConfig> draft = Optional.empty();
     private volatile String waiting = "";
-
-    /// Whether at least half of the members have another bootstrap config. Two clusters must not both grant locks.
     private volatile boolean outvoted;
-
     private String logged = "";
     private String lastTrouble = "";
     private long troubleAt = System.nanoTime();
@@ -218,15 +215,8 @@ public final class ClusterServer implements Server {
     }
 
     private String checkForOtherClusters(BootstrapConfig own) {
-        List<NodeId> foreign = reports.all().stream()
-                .filter(report -> report.candidacy()
-                        .bootstrap()
-                        .filter(other -> other.id() != own.id())
-                        .isPresent())
-                .map(report -> EngineContext.nodeOf(report.member()))
-                .sorted()
-                .toList();
-        outvoted = !foreign.isEmpty() && foreign.size() >= reports.live(own).size();
+        List<NodeId> foreign = reports.foreign(own);
+        outvoted = reports.outvote(own);
         return foreign.isEmpty()
                 ? ""
                 : "HYP-COORD-007 the folders of node " + self + " and " + foreign
@@ -312,6 +302,7 @@ public final class ClusterServer implements Server {
 
     @Override
     public void leave() {
+        HostedGroup.writeTime(replicas.open().values());
         try {
             reports.refresh();
             Exchange.await(rebalancer.handOverAll());

@@ -2,8 +2,10 @@ package dev.hypha.coordination.internal.server;
 
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.bridge.CoordinationPlaces;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.transport.Endpoint;
+import dev.hypha.transport.PeerInfo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -28,11 +30,38 @@ public record CoordinationSettings(NodeBridge node) {
 
     /// Whether a node keeps state. All others are clients of those that do.
     public boolean isServer(NodeInfo self) {
-        return !algorithm().equals("none")
+        if (algorithm().equals(CoordinationPlaces.IN_PROGRAM)) {
+            return !self.runsCalls();
+        }
+        return refusal().isEmpty()
+                && !algorithm().equals("none")
                 && (members().isEmpty()
                         ? self.runsCalls()
                         : members().contains(self.id())
                                 && (self.runsCalls() || algorithm().equals("single")));
+    }
+
+    /// Whether a peer is believed if it says that it keeps state.
+    public boolean mayKeepState(PeerInfo peer) {
+        return algorithm().equals(CoordinationPlaces.IN_PROGRAM)
+                ? !peer.hello().runsCalls()
+                : peer.hello().runsCalls()
+                        || (algorithm().equals("single")
+                                && members().contains(peer.hello().node()));
+    }
+
+    /// Whether this is a local runtime, which no other process can reach.
+    boolean lacksNetwork() {
+        return node.settings().containsKey(CoordinationPlaces.WITHOUT_NETWORK);
+    }
+
+    /// Why this runtime cannot use the configured state.
+    public Optional<String> refusal() {
+        return Optional.ofNullable(node.settings().get(CoordinationPlaces.REFUSAL));
+    }
+
+    String cluster() {
+        return node.settings().getOrDefault(CoordinationPlaces.WITHOUT_NETWORK, node.cluster());
     }
 
     /// Also known on nodes without the section.

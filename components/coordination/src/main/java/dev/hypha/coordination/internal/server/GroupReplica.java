@@ -120,6 +120,23 @@ public final class GroupReplica implements Replica<Entry, Result> {
         return clock.stamp(term, System.nanoTime());
     }
 
+    /// The stamp of the last entry.
+    synchronized Entry.Stamp lastStamp() {
+        return new Entry.Stamp(state.term(), state.now());
+    }
+
+    /// Lets the next term begin at a time that the group is known to have reached.
+    synchronized void skipTo(long groupMillis) {
+        long now = System.nanoTime();
+        if (groupMillis > clock.estimate(now)) {
+            clock.applied(groupMillis, now);
+        }
+    }
+
+    synchronized boolean hasManyEmptySpaces() {
+        return state.hasManyEmptySpaces();
+    }
+
     synchronized int format() {
         return state.format();
     }

@@ -13,13 +13,23 @@ import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.Group;
 import dev.hypha.coordination.spi.GroupState;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// Answers the requests to one replica. Only the leader answers clients. Thread safe; never blocks.
 public final class HostedGroup {
+    /// A member that restarts counts from the last entry, so the time is written this often while something expires
+    /// soon.
+    private static final long TIME_PERIOD_MILLIS = 1_000;
+
+    /// For later ends, the entries of the periodic comparison are enough.
+    private static final long SOON_MILLIS = Duration.ofHours(1).toMillis();
+
     private final int number;
     private final Group<Entry, Result> group;
     private final GroupReplica replica;
@@ -30,7 +40,7 @@ public final class HostedGroup {
     private volatile String withdrawn = "";
 
     /// Only used by the ticker.
-    private CompletableFuture<?> expiring = CompletableFuture.completedFuture(true);
+    private CompletableFuture<?> upkeep = CompletableFuture.completedFuture(true);
 
     HostedGroup(int number, Group<Entry, Result> group, GroupReplica replica, Exchange exchange) {
         this.number = number;
@@ -72,6 +82,7 @@ public final class HostedGroup {
         }
         return switch (action) {
             case Request.Propose propose -> proposeInOpenTerm(propose, term.getAsLong());
+            case Request.RenewAll(List<Command.Claim> claims) -> renewAll(claims, term.getAsLong());
             case Request.Read(Query query, var _)
             when query.waits() -> replica.await(query).thenApply(Reply::of);
             case Request.Read(Query query, Reads reads) ->
@@ -88,6 +99,26 @@ public final class HostedGroup {
                 CompletableFuture.completedFuture(
                         OperatorOrders.refusal("node " + exchange.self() + " has the only replica of group " + number));
         };
+    }
+
+    /// They need no session, because a renewal that is repeated does no harm.
+    private CompletableFuture<Reply> renewAll(List<Command.Claim> claims, long term) {
+        List<CompletableFuture<Reply>> replies = claims.stream()
+                .map(claim -> proposeInOpenTerm(
+                        new Request.Propose(Entry.Origin.NONE, new Command.Renew(claim), false), term))
+                .toList();
+        return Exchange.all(replies).thenApply(_ -> {
+            List<Long> gone = new ArrayList<>();
+            for (int each = 0; each < claims.size(); each++) {
+                Reply reply = replies.get(each).join();
+                if (!(reply instanceof Reply.Decided decided)) {
+                    return reply;
+                } else if (decided.result() instanceof Result.Gone) {
+                    gone.add(claims.get(each).id());
+                }
+            }
+            return new Reply.Renewed(gone);
+        });
     }
 
     private CompletableFuture<Reply> proposeInOpenTerm(Request.Propose propose, long term) {
@@ -168,16 +199,50 @@ public final class HostedGroup {
                 replica.lastDigest());
     }
 
-    /// Ends queries that have waited long enough, and lets claims and registers expire.
+    /// Writes the time if this member leads and something can expire, so that its successor continues from there.
+    CompletableFuture<Reply> writeTime() {
+        return replica.nextExpiry() == Long.MAX_VALUE || group.leading().isEmpty()
+                ? CompletableFuture.completedFuture(Reply.DONE)
+                : propose(new Command.Tick());
+    }
+
+    /// The same for several groups, for a member that is about to resign. It waits for a second at most.
+    static void writeTime(Collection<HostedGroup> groups) {
+        Exchange.all(groups.stream().map(HostedGroup::writeTime).toList())
+                .handle((_, _) -> true)
+                .completeOnTimeout(false, TIME_PERIOD_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /// Ends queries that have waited long enough, lets claims and registers expire, and drops empty spaces.
     public void tick(long now) {
         replica.expireQueries(deadline -> now - deadline >= 0);
         spaceWarnings.tick(now, replica::sizes);
-        if (replica.nextExpiry() != Long.MAX_VALUE && expiring.isDone()) {
-            OptionalLong term = group.leading();
-            if (term.isPresent() && replica.stamp(term.getAsLong()).millis() >= replica.nextExpiry()) {
-                // They expire only when an entry is applied, so an idle group needs one.
-                expiring = propose(new Command.Tick());
+        if (upkeep.isDone()) {
+            if (isTimeDue()) {
+                upkeep = writeTime();
+            } else if (replica.hasManyEmptySpaces() && group.leading().isPresent() && allDropEmptySpaces()) {
+                upkeep = propose(Command.droppingEmptySpaces());
             }
         }
+    }
+
+    /// Things expire only when an entry is applied, so an idle group needs one.
+    private boolean isTimeDue() {
+        long expiry = replica.nextExpiry();
+        OptionalLong term = expiry == Long.MAX_VALUE ? OptionalLong.empty() : group.leading();
+        if (term.isEmpty()) {
+            return false;
+        }
+        long time = replica.stamp(term.getAsLong()).millis();
+        return time >= expiry
+                || (expiry - time <= SOON_MILLIS && time - replica.lastStamp().millis() >= TIME_PERIOD_MILLIS);
+    }
+
+    /// A member that kept them would differ in the next comparison.
+    private boolean allDropEmptySpaces() {
+        return group.state().members().stream()
+                .allMatch(member ->
+                        exchange.formatOf(EngineContext.nodeOf(member)).orElse(0) >= 3);
     }
 }

@@ -72,6 +72,24 @@ final class MemberReports {
                 .collect(Collectors.toMap(Reply.Report::member, report -> report));
     }
 
+    /// The nodes that answer and have another bootstrap config.
+    List<NodeId> foreign(BootstrapConfig own) {
+        return all().stream()
+                .filter(report -> report.candidacy()
+                        .bootstrap()
+                        .filter(other -> other.id() != own.id())
+                        .isPresent())
+                .map(report -> EngineContext.nodeOf(report.member()))
+                .sorted()
+                .toList();
+    }
+
+    /// Whether at least half of the members have another bootstrap config. Two states must not both grant locks.
+    boolean outvote(BootstrapConfig own) {
+        int others = foreign(own).size();
+        return others > 0 && others >= live(own).size();
+    }
+
     /// The time since a member was first missed.
     Duration absence(String member) {
         return Duration.ofNanos(System.nanoTime() - missedSince.computeIfAbsent(member, _ -> System.nanoTime()));

@@ -46,12 +46,19 @@ public final class SharedStoreServer implements Server {
     /// A trouble is logged once it has lasted this long.
     private static final long SILENT_NANOS = Duration.ofSeconds(3).toNanos();
 
+    /// The log of a group has the entries of up to two snapshots, and the store needs room for the states too.
+    private static final int CAPACITY_PER_SNAPSHOT = 8;
+
     private final CoordinationSettings settings;
     private final Exchange exchange;
     private final SharedStore store;
     private final String member;
+    private final long snapshotBytesMax;
     private final MemberReports reports;
     private final OperatorOrders operatorOrders;
+    private final LogGroup.Settings shared;
+    private final UnreachedLeaders unreachedLeaders;
+    private final Map<Integer, StoreClock> clocks = new ConcurrentHashMap<>();
     private final LongAdder reloads = new LongAdder();
     private final Map<Integer, LogGroup<Entry, Result>> logs = new ConcurrentHashMap<>();
     private final Map<Integer, HostedGroup> groups = new ConcurrentSkipListMap<>();
@@ -59,6 +66,7 @@ public final class SharedStoreServer implements Server {
             Thread.ofPlatform().daemon().name("hypha-coordination-", 1).factory());
     private volatile Optional<BootstrapConfig> bootstrap = Optional.empty();
     private volatile String waiting;
+    private volatile boolean isOutvoted;
     private String logged = "";
     private long wellAt = System.nanoTime();
 
@@ -69,6 +77,14 @@ public final class SharedStoreServer implements Server {
         this.member = exchange.self() + "~" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
         this.reports = new MemberReports(directory, node.runtime(), (_, _) -> {});
         this.operatorOrders = new OperatorOrders(reports, exchange);
+        this.shared = new LogGroup.Settings(
+                member,
+                settings.duration("election-timeout"),
+                settings.number("batch-size"),
+                this::snapshotBytes,
+                this::members);
+        this.unreachedLeaders = new UnreachedLeaders(store, shared, settings.lacksNetwork(), logs);
+        this.snapshotBytesMax = settings.number("snapshot-bytes");
         this.waiting = "node " + exchange.self() + " waits for " + settings.algorithm();
     }
 
@@ -93,13 +109,8 @@ public final class SharedStoreServer implements Server {
                     open();
                 }
                 reports.refresh();
-                for (HostedGroup hosted : groups.values()) {
-                    hosted.openTerm();
-                    if (hosted.group().leading().isPresent()
-                            && hosted.comparison().isDue(settings.duration("check-period"))) {
-                        var unusedReply = hosted.comparison().run();
-                    }
-                }
+                bootstrap.ifPresent(this::checkOthers);
+                groups.values().forEach(this::keepUp);
                 logTrouble();
                 Thread.sleep(PAUSE);
             }
@@ -108,12 +119,45 @@ public final class SharedStoreServer implements Server {
         }
     }
 
+    private void checkOthers(BootstrapConfig own) {
+        isOutvoted = reports.outvote(own); // first, so that whoever reads the reason gets no lock any more
+        List<NodeId> foreign = reports.foreign(own);
+        waiting = foreign.isEmpty()
+                ? ""
+                : "HYP-COORD-007 node " + exchange.self() + " and " + foreign
+                        + " keep coordination in different places;"
+                        + " give all the same algorithm, address and namespace";
+        unreachedLeaders.look();
+    }
+
+    private void keepUp(HostedGroup hosted) {
+        hosted.openTerm();
+        hosted.group().leading().ifPresent(term -> {
+            Objects.requireNonNull(clocks.get(hosted.number())).keepUp(term);
+            if (hosted.comparison().isDue(settings.duration("check-period"))) {
+                var unusedReply = hosted.comparison().run();
+            }
+        });
+    }
+
+    private long snapshotBytes() {
+        return Math.min(
+                snapshotBytesMax,
+                store.capacity().orElse(Long.MAX_VALUE) / CAPACITY_PER_SNAPSHOT / Math.max(1, logs.size()));
+    }
+
     private void open() {
         int count = settings.number("groups");
+        String cluster = settings.cluster();
         try {
-            var founding = LogFormat.Founding.of(
-                    store.found(new LogFormat.Founding(new SecureRandom().nextLong(), count).bytes()));
-            if (founding.groups() != count) {
+            var founding = LogFormat.Founding.of(store.found(
+                    new LogFormat.Founding(new SecureRandom().nextLong(), count, Optional.of(cluster)).bytes()));
+            if (!founding.cluster().orElse(cluster).equals(cluster)) {
+                throw new IOException("HYP-COORD-017 the namespace belongs to the cluster '"
+                        + founding.cluster().get()
+                        + "', and this is '" + cluster + "'; set coordination." + settings.algorithm()
+                        + ".namespace to another one");
+            } else if (founding.groups() != count) {
                 throw new IOException(
                         "HYP-CONF-004 coordination.groups is " + count + ", but the namespace was first used with "
                                 + founding.groups() + ", and the number cannot change; set it to that");
@@ -128,16 +172,12 @@ public final class SharedStoreServer implements Server {
     }
 
     private synchronized void openGroups(int count) {
-        var shared = new LogGroup.Settings(
-                member,
-                settings.duration("election-timeout"),
-                settings.number("batch-size"),
-                settings.number("snapshot-bytes"),
-                this::members);
         for (int number = 0; number < count && !threads.isShutdown(); number++) {
             GroupReplica replica = new GroupReplica(0);
             String name = Integer.toString(number);
-            LogGroup<Entry, Result> log = new LogGroup<>(name, store.log(name), replica, shared);
+            StoreClock clock = new StoreClock(store, number, replica);
+            LogGroup<Entry, Result> log = new LogGroup<>(name, store.log(name), replica, shared, clock);
+            clocks.put(number, clock);
             logs.put(number, log);
             groups.put(number, new HostedGroup(number, log, replica, exchange));
             log.start();
@@ -185,6 +225,9 @@ public final class SharedStoreServer implements Server {
             return CompletableFuture.completedFuture(
                     Reply.failed("node " + exchange.self() + " has no replica of the group"));
         }
+        if (isOutvoted) {
+            return CompletableFuture.completedFuture(Reply.failed(waiting));
+        }
         long begun = System.nanoTime();
         return switch (action) {
             case Request.Order order -> CompletableFuture.completedFuture(execute(group, order));
@@ -230,6 +273,7 @@ public final class SharedStoreServer implements Server {
 
     @Override
     public void leave() {
+        HostedGroup.writeTime(groups.values());
         logs.values().forEach(LogGroup::leave);
     }
 

@@ -17,10 +17,27 @@ public final class SingleServer implements Server {
     private final String member;
     private final HostedGroup only;
 
-    public SingleServer(Exchange exchange) {
+    /// A program under `hypha run` may open several clients, whose calls share the workers, and so the locks.
+    private static final class OfProgram {
+        static final GroupReplica REPLICA = emptyReplica();
+    }
+
+    public static SingleServer ofNode(Exchange exchange) {
+        return new SingleServer(exchange, emptyReplica());
+    }
+
+    /// Serves the state that all such servers of this JVM share.
+    public static SingleServer ofProgram(Exchange exchange) {
+        return new SingleServer(exchange, OfProgram.REPLICA);
+    }
+
+    /// Tokens begin at the time in microseconds, so that they also grow across a restart.
+    private static GroupReplica emptyReplica() {
+        return new GroupReplica(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+    }
+
+    private SingleServer(Exchange exchange, GroupReplica replica) {
         member = exchange.self().name();
-        // Tokens begin at the time in microseconds, so that they also grow across a restart.
-        GroupReplica replica = new GroupReplica(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
         only = new HostedGroup(0, new SingleNodeEngine().open("0", Set.of(member), replica), replica, exchange);
     }
 

@@ -66,7 +66,7 @@ public final class StoppedMembers implements AutoCloseable {
         problems.addAll(unreadable);
         if (best.isEmpty()) {
             problems.add("the spaces of group " + group + " are missing; add the folder of a member that has it");
-            return Map.of();
+            return new TreeMap<>();
         }
         Copy copy = best.get();
         copy.replayed()

@@ -2,6 +2,7 @@ package dev.hypha.coordination.internal.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Arrays;
 import java.util.function.Function;
 
 /// Reads what [ByteOutput] wrote. Throws an [IllegalArgumentException] for any other bytes.
@@ -41,6 +42,12 @@ final class ByteInput {
         int length = length();
         position += length;
         return new String(bytes, position - length, length, UTF_8);
+    }
+
+    byte[] block() {
+        int length = length();
+        position += length;
+        return Arrays.copyOfRange(bytes, position - length, position);
     }
 
     Object nested(Function<ByteInput, Object> reader) {

@@ -19,7 +19,10 @@ final class ByteOutput {
     }
 
     void text(String text) {
-        byte[] encoded = text.getBytes(UTF_8);
+        block(text.getBytes(UTF_8));
+    }
+
+    void block(byte[] encoded) {
         number(encoded.length);
         ensure(encoded.length);
         System.arraycopy(encoded, 0, bytes, size, encoded.length);

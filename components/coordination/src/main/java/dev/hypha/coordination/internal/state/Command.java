@@ -11,6 +11,12 @@ import java.util.Optional;
 /// A change of a group's state. The constructors check the limits, so they also hold for commands from the network.
 public sealed interface Command {
 
+    /// Makes the replicas forget old spaces without registers. It has the form of an [Advance] that changes nothing, so
+    /// that a member of an earlier release can still read the log.
+    static Command droppingEmptySpaces() {
+        return new Advance(-1);
+    }
+
     /// The space that the command changes.
     default String space() {
         return Spaces.SYSTEM;

@@ -49,6 +49,7 @@ public final class RecordCodec<T> {
         forms.put(Long.class, form(long.class));
         forms.put(Integer.class, form(int.class));
         forms.put(String.class, new Form((value, out) -> out.text((String) value), ByteInput::text));
+        forms.put(byte[].class, new Form((value, out) -> out.block((byte[]) value), ByteInput::block));
         forms.put(
                 Duration.class,
                 new Form(

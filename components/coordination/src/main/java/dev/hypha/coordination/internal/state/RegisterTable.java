@@ -6,6 +6,7 @@ import dev.hypha.coordination.Write;
 import dev.hypha.coordination.internal.state.Result.Cell;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ public final class RegisterTable {
     /// A watch gets an empty answer after this many changes of other keys, so that it need not search them again.
     private static final int SKIPPED_MAX = 64;
 
+    /// Each has had two changes, so the history does not reach back to older ones. Replicas must agree on the number.
+    static final int EMPTY_SPACES_KEPT = 6_000;
+
     private final Map<String, Space> spaces = new TreeMap<>();
 
     /// The space of each remembered change, oldest first.
@@ -38,7 +42,11 @@ public final class RegisterTable {
     private final Lifetimes lifetimes;
     private final SkippedRevisions skippedRevisions;
     private final Consumer<String> changed;
-    private final long firstRevision;
+
+    /// A space that is not in the table has not changed after this revision.
+    private long firstRevision;
+
+    private int spacesWithCells;
     private long revision;
     private long historyBytes;
 
@@ -75,6 +83,7 @@ public final class RegisterTable {
                 space.bytes += bytes(cell);
             }
             spaces.put(name, space);
+            spacesWithCells += space.cells.isEmpty() ? 0 : 1;
         });
     }
 
@@ -169,11 +178,30 @@ public final class RegisterTable {
         }
     }
 
+    boolean hasManyEmptySpaces() {
+        return spaces.size() - spacesWithCells > 2 * EMPTY_SPACES_KEPT;
+    }
+
+    /// Keeps those that have changed last. A watch that has missed the end of another one gets a reset.
+    void dropEmptySpaces() {
+        List<Space> old = spaces.values().stream()
+                .filter(space -> space.cells.isEmpty())
+                .sorted(Comparator.comparingLong(space -> -space.changedAt))
+                .skip(EMPTY_SPACES_KEPT)
+                .toList();
+        for (Space space : old) {
+            spaces.remove(space.name);
+            firstRevision = Math.max(firstRevision, space.changedAt);
+        }
+    }
+
     private void store(Space space, Cell cell) {
         if (cell.json().isPresent()) {
+            spacesWithCells += space.cells.isEmpty() ? 1 : 0;
             space.bytes += bytes(cell) - bytes(space.cells.put(cell.key(), cell));
         } else if (space.cells.containsKey(cell.key())) {
             space.bytes -= bytes(space.cells.remove(cell.key()));
+            spacesWithCells -= space.cells.isEmpty() ? 1 : 0;
         } else {
             return;
         }
@@ -243,7 +271,9 @@ public final class RegisterTable {
             }
         }
         // An idle watch is also moved past skipped revisions, of which only the latest are remembered exactly.
-        return found.isEmpty() && skipped < SKIPPED_MAX && !skippedRevisions.anyAfter(query.revision())
+        // And that of an empty space is kept ahead of the spaces that are dropped.
+        boolean fallsBehind = space.cells.isEmpty() && revision - query.revision() > EMPTY_SPACES_KEPT / 4;
+        return found.isEmpty() && skipped < SKIPPED_MAX && !fallsBehind && !skippedRevisions.anyAfter(query.revision())
                 ? Result.NOT_YET
                 : new Result.Changes(revision, found.reversed());
     }

@@ -106,6 +106,11 @@ public final class StateMachine {
             case Command.Release(var claim) -> locks.release(claim, now());
             case Command.Tick() -> Result.DONE;
             case Command.Digest(long id) -> digest(id, index);
+            case Command.Advance advance
+            when advance.equals(Command.droppingEmptySpaces()) -> {
+                registers.dropEmptySpaces();
+                yield Result.DONE;
+            }
             case Command.Advance(long floor) -> {
                 registers.advance(floor);
                 locks.advance(floor);
@@ -193,6 +198,16 @@ public final class StateMachine {
     /// The group's time at which the next claim or register expires.
     public long nextExpiry() {
         return Math.min(locks.nextExpiry(), lifetimes.nextExpiry());
+    }
+
+    /// Whether it is time for [Command#droppingEmptySpaces].
+    public boolean hasManyEmptySpaces() {
+        return registers.hasManyEmptySpaces();
+    }
+
+    /// The term of the last leader whose clock has counted.
+    public long term() {
+        return time.term();
     }
 
     /// The format that a replica must know to hold this state.

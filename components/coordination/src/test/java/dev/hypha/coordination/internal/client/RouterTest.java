@@ -21,11 +21,12 @@ class RouterTest {
     private List<String> members = List.of("a");
     private Reply answer = Reply.failed("node a knows no leader");
     private int attempts;
+    private boolean isSilent;
 
     private CompletableFuture<Reply> receive(Request request) {
         if (request instanceof Request.ToGroup) {
             attempts++;
-            return CompletableFuture.completedFuture(answer);
+            return isSilent ? new CompletableFuture<>() : CompletableFuture.completedFuture(answer);
         }
         BootstrapConfig bootstrap = new BootstrapConfig(1, members, List.of(members));
         return CompletableFuture.completedFuture(new Reply.Located(Optional.of(bootstrap), List.of(0), ""));
@@ -60,5 +61,17 @@ class RouterTest {
         answer = Reply.DONE;
         router.tick(inMillis(500));
         assertEquals(Reply.DONE, reply.resultNow());
+    }
+
+    @Test
+    void aMemberThatHasARequestGetsACopyOnlyAfterItsConnectionHasChanged() {
+        isSilent = true;
+        var unusedReply = propose();
+        router.tick(inMillis(600));
+        assertEquals(1, attempts);
+
+        exchange.connectionsChanged(LoneNode.SELF);
+        router.tick(inMillis(600));
+        assertEquals(2, attempts);
     }
 }

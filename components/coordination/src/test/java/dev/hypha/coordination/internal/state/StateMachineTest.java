@@ -1,6 +1,8 @@
 package dev.hypha.coordination.internal.state;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -182,5 +184,35 @@ class StateMachineTest {
                         WireException.class, () -> codec.decode(HexFormat.of().parseHex("01" + level.repeat(100_000))))
                 .getMessage()
                 .contains("too deeply"));
+    }
+
+    private void useOnce(String space) {
+        for (Optional<String> json : List.of(Optional.of("1"), Optional.<String>empty())) {
+            at(1, 0, new Command.Transaction(List.of(new Write(space, "state", json, Condition.always()))));
+        }
+    }
+
+    @Test
+    void oldEmptySpacesAreDroppedAlikeOnAllReplicasAndNoWatchMissesADeletion() {
+        at(1, 0, put("kept", "1", Condition.always()));
+        int orders = 2 * RegisterTable.EMPTY_SPACES_KEPT + 1;
+        IntStream.range(0, orders).forEach(order -> useOnce("order-" + order));
+        StateMachine restored = StateMachine.restore(state.snapshot(), _ -> {});
+        int before = state.snapshot().length;
+        assertTrue(state.hasManyEmptySpaces() && restored.hasManyEmptySpaces());
+        long now = ((Result.Changes) ask(new Query.ChangesAfter("idle", "", 0))).revision();
+
+        Entry drop = new Entry(Entry.Origin.NONE, new Entry.Stamp(1, 0), Command.droppingEmptySpaces());
+        state.apply(1, drop);
+        restored.apply(1, drop);
+
+        assertArrayEquals(state.snapshot(), restored.snapshot());
+        assertFalse(state.hasManyEmptySpaces());
+        assertTrue(state.snapshot().length < 0.6 * before);
+        assertEquals(
+                1, ((Result.Values) ask(new Query.Get("shop", "kept"))).cells().size());
+        assertEquals(new Result.Values(now, List.of()), ask(new Query.ChangesAfter("order-0", "", 2)));
+        assertInstanceOf(Result.Changes.class, ask(new Query.ChangesAfter("order-" + (orders - 1), "", now - 1)));
+        assertEquals(Result.NOT_YET, ask(new Query.ChangesAfter("idle", "", now)));
     }
 }

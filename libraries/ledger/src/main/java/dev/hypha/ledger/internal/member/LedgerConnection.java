@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 public final class LedgerConnection implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final long TICK_MILLIS = 50;
-    private static final long RELEASE_SECONDS = 3;
 
     private final MemberRoutes routes;
     private final Claims claims;
@@ -50,20 +49,17 @@ public final class LedgerConnection implements AutoCloseable {
         return view;
     }
 
-    /// Releases the locks, if that is possible soon.
-    public void leave() {
-        background.close();
-        var _ = claims.close()
-                .handle((_, _) -> true)
-                .completeOnTimeout(false, RELEASE_SECONDS, TimeUnit.SECONDS)
-                .join();
+    /// Releases the locks when their holders have stopped, or after a timeout.
+    public void leave(Duration timeout) {
+        background.drain();
+        claims.drain(timeout);
     }
 
     @Override
     public void close() {
         background.close();
         routes.close();
-        var _ = claims.close();
+        claims.close();
         ticker.shutdown();
     }
 }

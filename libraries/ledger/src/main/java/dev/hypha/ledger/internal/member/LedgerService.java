@@ -9,6 +9,7 @@ import dev.hypha.ledger.Ledger;
 import dev.hypha.ledger.LedgerStatus;
 import dev.hypha.ledger.Member;
 import dev.hypha.spi.ServiceMetrics;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,7 +102,12 @@ public final class LedgerService implements NodeService, Ledger.LedgerFinder {
 
     @Override
     public void leave() {
-        connections.values().forEach(LedgerConnection::leave);
+        leave(Duration.ZERO);
+    }
+
+    @Override
+    public void leave(Duration timeout) {
+        connections.values().forEach(each -> each.leave(timeout));
     }
 
     @Override
