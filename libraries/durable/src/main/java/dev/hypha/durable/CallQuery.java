@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Selects a page of durable calls, the newest first. Steps are not listed: [DurableOperator#describe] shows them.
+/// Selects a page of durable calls, the newest first. Steps are not listed: a [CallSearch] finds them.
 ///
 /// ```java
 /// CallQuery failed = CallQuery.ALL.in(CallState.FAILED).ofFunction("shop.Billing.bill");

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Lists, explains and controls durable calls. Thread safe. All methods throw [DurableException] if the store is
 /// unavailable or the policy forbids the request, and those that change a call or a schedule if that is unknown.
@@ -143,6 +144,48 @@ public interface DurableOperator {
     /// @param known the ids of those that were stored already, in whatever state; they do not run again
     record Backfill(List<String> submitted, List<String> known) {}
 
+    /// What can be done to all calls of a [Selection].
+    enum Order {
+        /// See [#retry]. It is for failed and cancelled calls, and for blocked ones if the search asks for those.
+        RETRY,
+        /// See [#forceRetry].
+        FORCE_RETRY,
+        /// See [#cancel]. It is for unfinished calls and dead letters.
+        CANCEL,
+        /// See [#forceCancel].
+        FORCE_CANCEL;
+
+        /// Whether it runs calls again.
+        ///
+        /// @return false if it cancels them
+        public boolean retries() {
+            return this == RETRY || this == FORCE_RETRY;
+        }
+    }
+
+    /// What decides who may give an order for a call.
+    ///
+    /// @param id its id
+    /// @param function the name of its function
+    /// @param owner as in [#owners]
+    /// @param workflow the function of the call whose step or compensation it is
+    record Candidate(String id, String function, Optional<String> owner, Optional<String> workflow) {}
+
+    /// The calls that fitted a search when it was made.
+    ///
+    /// @param count how many the order is for
+    /// @param token names them for [#apply], in any process. It takes about six characters for each
+    /// @param forbidden those that fit too, and that the caller may see but not change
+    /// @param more whether further calls fit, for which there was no room
+    record Selection(int count, String token, List<Candidate> forbidden, boolean more) {}
+
+    /// What an order has done to a [Selection].
+    ///
+    /// @param changed the ids of the calls that it has retried or cancelled
+    /// @param skipped how many had changed since they were selected, such as by an earlier run of this order
+    /// @param refused the reasons by the ids of the others
+    record Applied(List<String> changed, int skipped, Map<String, String> refused) {}
+
     /// Returns a view whose requests need the permissions of a user in addition to those of this node.
     ///
     /// @param user the user
@@ -154,6 +197,47 @@ public interface DurableOperator {
     /// @param query which ones
     /// @return one page
     Page list(CallQuery query);
+
+    /// Lists calls and steps. A page that has read past many other calls ends early, and may be empty, with a cursor.
+    ///
+    /// @param search which ones
+    /// @return one page
+    /// @throws DurableException if its parent is unknown
+    default Page search(CallSearch search) {
+        throw new UnsupportedOperationException("search");
+    }
+
+    /// Counts the calls of a search, whatever the size of its page. It reads each of them.
+    ///
+    /// @param search which ones
+    /// @return how many of them the caller may see
+    default long count(CallSearch search) {
+        throw new UnsupportedOperationException("count");
+    }
+
+    /// Finds the calls of a search for which the caller may give an order. It changes and stores nothing.
+    ///
+    /// @param search which ones; the size of its page has no effect
+    /// @param order what is to be done
+    /// @param most how many calls at most; the first ones of the search are taken
+    /// @param allowed narrows the caller's rights, such as to those of a user
+    /// @return them, for [#apply]
+    default Selection select(CallSearch search, Order order, int most, Predicate<Candidate> allowed) {
+        throw new UnsupportedOperationException("select");
+    }
+
+    /// Retries or cancels the calls of a selection, the oldest first. One that is refused does not stop the others.
+    ///
+    /// A call that had ended is skipped if it was retried, cancelled or deleted since, also if it has failed again.
+    /// One that had not ended is skipped if it has now. So it is safe to repeat this after an error.
+    ///
+    /// @param order the one for which they were selected
+    /// @param token [Selection#token]
+    /// @param allowed as for [#select]; rights are checked again
+    /// @return what was done
+    default Applied apply(Order order, String token, Predicate<Candidate> allowed) {
+        throw new UnsupportedOperationException("apply");
+    }
 
     /// Names the owners of calls: the identities that have submitted them, or taken them over.
     ///
@@ -177,6 +261,31 @@ public interface DurableOperator {
     /// @param id its id
     /// @return empty if the id is unknown
     Optional<Details> describe(String id);
+
+    /// Lists the signals and topics that a call waits for, and the signals that it could not read and takes again.
+    ///
+    /// @param id the call
+    /// @return no steps. It lacks the waits of a call that does other work meanwhile, and is empty if only workers
+    ///     of a release that cannot tell are there
+    default List<Event> awaited(String id) {
+        return List.of();
+    }
+
+    /// Shows the arguments of a call. This needs a rule with `shows`, and a worker that has the function.
+    ///
+    /// @param id the call
+    /// @return a JSON object with the names of the parameters, for people; its form may change
+    default String arguments(String id) {
+        throw new UnsupportedOperationException("arguments");
+    }
+
+    /// Shows the result of a call, like [#arguments].
+    ///
+    /// @param id the call
+    /// @return JSON; empty unless it has succeeded
+    default Optional<String> result(String id) {
+        throw new UnsupportedOperationException("result");
+    }
 
     /// Lists the steps, waits and compensations of a call with their times.
     ///

@@ -1,5 +1,6 @@
 package dev.hypha.durable;
 
+import dev.hypha.durable.internal.DurableLibrary;
 import dev.hypha.durable.internal.GivenKeys;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -72,6 +73,18 @@ public final class DurableOptions {
     /// @return the new options
     public DurableOptions joining(Transactions given) {
         return new DurableOptions(settings, dataSource, Objects.requireNonNull(given, "given"));
+    }
+
+    /// The same options with `durable.schema`.
+    ///
+    /// @param name the schema of the tables in PostgreSQL; it is created if it is missing
+    /// @return the new options
+    public DurableOptions schema(String name) {
+        if (!DurableLibrary.isSchema(name)) {
+            throw new IllegalArgumentException(
+                    "the schema must have " + DurableLibrary.SCHEMA_RULE + ", was '" + name + "'");
+        }
+        return with("durable.schema", name);
     }
 
     /// The same options with another `durable.concurrency`.

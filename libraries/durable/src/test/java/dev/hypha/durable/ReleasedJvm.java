@@ -19,22 +19,23 @@ final class ReleasedJvm {
     private ReleasedJvm() {}
 
     /// @param main a class whose `main` calls [#work]
-    static ChildJvm start(String release, Class<?> main, TestDatabase database) throws IOException {
+    /// @param moreJars modules beside those of a local runtime
+    static ChildJvm start(String release, Class<?> main, TestDatabase database, String... moreJars) throws IOException {
         Path jars = Checkout.file("testing/compatibility/released/" + release);
-        Stream<Path> released = Stream.of(
-                        "annotations",
-                        "runtime-api",
-                        "runtime-core",
-                        "runtime-local",
-                        "codec",
-                        "checkpoint",
-                        "placement",
-                        "security",
-                        "transport",
-                        "membership",
-                        "checkpoint-jdbc",
-                        "durable")
-                .map(name -> jars.resolve(name + ".jar"));
+        Stream<String> local = Stream.of(
+                "annotations",
+                "runtime-api",
+                "runtime-core",
+                "runtime-local",
+                "codec",
+                "checkpoint",
+                "placement",
+                "security",
+                "transport",
+                "membership",
+                "checkpoint-jdbc",
+                "durable");
+        Stream<Path> released = Stream.concat(local, Stream.of(moreJars)).map(name -> jars.resolve(name + ".jar"));
         Stream<Path> others = JvmCommand.ownClassPath().stream()
                 .filter(each -> !each.toString().contains("target")
                         || each.toString().contains("testkit-support")

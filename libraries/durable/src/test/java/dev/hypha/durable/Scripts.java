@@ -6,7 +6,6 @@ import java.time.Month;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -16,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// Functions that run what a test has registered under a name, and count their starts.
 public final class Scripts {
     /// Workers cannot see that a script is replaced. To them, this is what a deployment has changed.
-    private static volatile String edition = "";
+    private static final String EDITION = "scripts.edition";
 
     private final Map<String, Callable<String>> bodies = new ConcurrentHashMap<>();
     private final List<String> starts = new CopyOnWriteArrayList<>();
@@ -26,7 +25,7 @@ public final class Scripts {
 
     void define(String name, Callable<String> body) {
         if (bodies.put(name, body) != null) {
-            edition = UUID.randomUUID().toString();
+            System.setProperty(EDITION, UUID.randomUUID().toString());
         }
     }
 
@@ -39,7 +38,7 @@ public final class Scripts {
     }
 
     private String run(String name) throws Exception {
-        Objects.requireNonNull(edition);
+        var _ = System.getProperty(EDITION);
         starts.add(name);
         return bodies.getOrDefault(name, () -> name + " done").call();
     }
@@ -74,5 +73,10 @@ public final class Scripts {
         return given;
     }
 
-    record Stock(Set<String> depots, Set<Month> months, Map<Month, byte[]> codes) {}
+    record Stock(Set<String> depots, Set<Month> months, Map<Month, byte[]> codes) {
+        /// It is not stored, and fails without codes.
+        public int getDepotsPerCode() {
+            return depots.size() / codes.size();
+        }
+    }
 }

@@ -101,6 +101,11 @@ final class Actions {
         return call.read(verb).needs(toCall(call)).needs(toSee(call).formerly(Need.NOTHING));
     }
 
+    /// Its `arguments` or its `result` as text. The record has who has seen them.
+    static Action show(String part, Subject call) {
+        return call.change("show the " + part + " of").needs(Need.toBeShown(call.function(), part));
+    }
+
     /// A list of calls in which the caller may see no row.
     static Action listCalls(Optional<String> function) {
         String name = function.orElse(Access.SOME_FUNCTION);
@@ -167,6 +172,14 @@ final class Actions {
     /// Lets something run that is stored.
     static Action run(String verb, Subject it) {
         return control(verb, it).needs(toCall(it));
+    }
+
+    static Action retry(Subject call, boolean force) {
+        return run(force ? "retry by force" : "retry", call);
+    }
+
+    static Action cancel(Subject call, boolean force) {
+        return control(force ? "cancel by force" : "cancel", call);
     }
 
     /// The rights that the new owner needs, about work that is then its own.

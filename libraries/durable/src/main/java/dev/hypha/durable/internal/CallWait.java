@@ -30,7 +30,8 @@ record CallWait(Requester requester, long seq, String id) {
         long until = System.nanoTime()
                 + Math.clamp(timeout.map(TimeUnit.NANOSECONDS::convert).orElse(Long.MAX_VALUE), 0, Long.MAX_VALUE / 2);
         DurableService service = requester.service();
-        try (Watches.Watch watch = service.watches().open(seq, () -> {})) {
+        try (Watches.Watch watch = service.watches().open(seq, () -> {});
+                var _ = service.awaitOwn(id)) {
             while (true) {
                 Optional<Queries.Ending> ending = look().or(() -> cancelledInTransaction(timeout.isEmpty()));
                 long left = until - System.nanoTime();
@@ -128,7 +129,8 @@ record CallWait(Requester requester, long seq, String id) {
         if (mayWait) {
             parent.enterWait(reason());
         }
-        try (var _ = requester.service().watches().open(seq, parent.run()::notice)) {
+        try (var _ = requester.service().watches().open(seq, parent.run()::notice);
+                var _ = requester.service().awaitIn(parent, id)) {
             while (true) {
                 long seen = parent.run().notices();
                 Queries.Ending ending = parent.insisting(_ -> Optional.of(evenIfExpired(parent, this::read)));

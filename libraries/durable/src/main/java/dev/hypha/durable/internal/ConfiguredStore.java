@@ -30,14 +30,19 @@ final class ConfiguredStore {
     /// The database that the keys name.
     ///
     /// @param isWorker a client ignores the path: it may be on another machine, and would create a file of its own
-    static Optional<Supplier<Database>> named(Map<String, String> settings, boolean isWorker) {
+    static Optional<Supplier<Database>> named(Map<String, String> settings, Optional<String> schema, boolean isWorker) {
         @Nullable String url = settings.get(DurableLibrary.URL.text());
         @Nullable String path = settings.get(DurableLibrary.PATH.text());
         if (url != null) {
             Optional<String> username = Optional.ofNullable(settings.get(DurableLibrary.USERNAME.text()));
-            return Optional.of(() -> Database.postgres(url, username, SecretFiles.rereading(() -> password(settings))));
+            return Optional.of(
+                    () -> Database.postgres(url, username, SecretFiles.rereading(() -> password(settings)), schema));
         }
         return path != null && isWorker ? Optional.of(() -> Database.sqlite(Path.of(path))) : Optional.empty();
+    }
+
+    static Optional<String> schemaIn(Map<String, String> settings) {
+        return Optional.ofNullable(settings.get(DurableLibrary.SCHEMA.text()));
     }
 
     private static Optional<String> password(Map<String, String> settings) {

@@ -142,7 +142,7 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
     }
 
     boolean cancel(CallRow row, boolean force) {
-        rights.require(Actions.control(force ? "cancel by force" : "cancel", subject(row)));
+        rights.require(Actions.cancel(subject(row), force));
         long seq = row.seq();
         boolean cancelled = store().orders().cancel(seq, force);
         wakeAll();
@@ -163,7 +163,7 @@ record Desk(DurableService service, Transaction transaction, Rights rights) {
     }
 
     void retry(CallRow row, boolean force) {
-        rights.require(Actions.run(force ? "retry by force" : "retry", subject(row)));
+        rights.require(Actions.retry(subject(row), force));
         store().retries().retry(row.seq(), row.id(), force);
         wakeAll();
     }

@@ -2,14 +2,18 @@ package dev.hypha.durable.internal;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.DurableOptions;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.store.Schema;
 import dev.hypha.durable.internal.worker.RestartCheck;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import javax.sql.DataSource;
 
 /// What the test kit, the Spring Boot starter and the commands need beyond the API.
 public final class DurableHooks {
@@ -46,6 +50,30 @@ public final class DurableHooks {
     /// Why a node cannot use its store now.
     public static Optional<DurableException> storeProblem(DistributedRuntime node) {
         return DurableService.of(node).storeProblem();
+    }
+
+    /// Whether a node's requests join the transactions of a framework.
+    public static boolean joins(DistributedRuntime node) {
+        return DurableService.of(node).transactions().isPresent();
+    }
+
+    /// Lets them do that from now on.
+    public static void join(DistributedRuntime node, DurableOptions.Transactions transactions) {
+        DurableService.of(node).join(transactions);
+    }
+
+    /// Whether a node has its own store, in the database of a data source.
+    public static boolean isStoredIn(DistributedRuntime node, DataSource source) {
+        DurableService service = DurableService.of(node);
+        if (!service.hasStore()) {
+            return false;
+        }
+        try (Connection connection = source.getConnection()) {
+            service.storeOn(connection).check(false);
+            return true;
+        } catch (SQLException | RuntimeException e) {
+            return false;
+        }
     }
 
     /// Checks the name of a schedule before there is a store.

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// The section `durable` of the configuration, and the metrics of a worker.
 public final class DurableLibrary implements Library {
     static final String SECTION = "durable";
+
+    public static final String SCHEMA_RULE = "1 to 63 of the characters a-z A-Z 0-9 _ -";
     static final DeclaredKey PATH = new DeclaredKey(
             "durable.path", Kind.PATH, "", "The SQLite file in which the workers of one machine keep durable calls.");
     static final DeclaredKey URL = new DeclaredKey(
@@ -30,6 +32,11 @@ public final class DurableLibrary implements Library {
             new DeclaredKey("durable.password-file", Kind.PATH, "", "A file whose first line is the password.");
     static final DeclaredKey PASSWORD_VARIABLE = new DeclaredKey(
             "durable.password-variable", Kind.TEXT, "", "The environment variable that contains the password.");
+    static final DeclaredKey SCHEMA = new DeclaredKey(
+            "durable.schema",
+            Kind.TEXT,
+            "",
+            "The schema of the tables in PostgreSQL; by default they are looked for on the search path.");
     static final DeclaredKey CONCURRENCY = new DeclaredKey(
             "durable.concurrency", Kind.NUMBER, "50", "How many durable calls a worker runs at once; 0 for none.");
     static final DeclaredKey FIT_TO_POOL = new DeclaredKey(
@@ -99,6 +106,7 @@ public final class DurableLibrary implements Library {
                 USERNAME,
                 PASSWORD_FILE,
                 PASSWORD_VARIABLE,
+                SCHEMA,
                 CONCURRENCY,
                 FIT_TO_POOL,
                 WAITING_BYTES,
@@ -116,6 +124,9 @@ public final class DurableLibrary implements Library {
     public Map<String, String> check(Section section) {
         Map<String, String> values = section.values();
         checkStore(section, values);
+        if (!isSchema(values.getOrDefault(SCHEMA.text(), "public"))) {
+            section.refuseValue(SCHEMA, SCHEMA_RULE);
+        }
         long concurrency = Long.parseLong(values.get(CONCURRENCY.text()));
         if (concurrency < 0 || concurrency > Integer.MAX_VALUE) {
             section.refuseValue(CONCURRENCY, "from 0 to " + Integer.MAX_VALUE);
@@ -134,6 +145,10 @@ public final class DurableLibrary implements Library {
             section.refuse(LENIENT_REPLAY, "cannot be given together with durable.strict-replay; remove one");
         }
         return values;
+    }
+
+    public static boolean isSchema(String name) {
+        return name.matches("[\\w-]{1,63}");
     }
 
     /// Options that ask for a strict replay win over a configuration that is lenient.

@@ -13,11 +13,13 @@ import dev.hypha.durable.DurableOptions;
 import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.store.Database;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.SpareConnection;
 import dev.hypha.durable.internal.store.Transaction;
+import dev.hypha.durable.internal.worker.ClaimSwitch;
 import dev.hypha.durable.internal.worker.Parent;
 import dev.hypha.durable.internal.worker.RestartCheck;
 import dev.hypha.durable.internal.worker.Run;
@@ -28,6 +30,7 @@ import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.transport.PeerInfo;
 import java.nio.ByteBuffer;
+import java.sql.Connection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,7 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
     private final Relay relay;
     private final Responder responder;
     private final Watches watches;
+    private final ClaimSwitch claimSwitch;
     private final RecentCounts counts = new RecentCounts();
     private final Durable durable = new NodeDurable(this);
 
@@ -82,7 +86,9 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         this.self = node.runtime().self();
         this.settings = node.settings();
         this.agreement = new StoreAgreement(node, self);
-        this.store = ConfiguredStore.named(settings, self.runsCalls()).map(this::storeIn);
+        this.store = ConfiguredStore.named(settings, ConfiguredStore.schemaIn(settings), self.runsCalls())
+                .map(this::storeIn);
+        this.claimSwitch = ClaimSwitch.of(node.calls());
         this.relay = new Relay(node);
         this.responder = new Responder(node, this::deskForOthers);
         this.watches = new Watches(seqs -> ask(new Request.Unfinished(seqs), Request.Numbers.class, List.of())
@@ -120,9 +126,10 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
                 .filter(_ -> Boolean.parseBoolean(setting(DurableLibrary.FIT_TO_POOL)))
                 .ifPresent(this::fitToPool);
         transactions = options.transactions();
+        Optional<String> schema = ConfiguredStore.schemaIn(settings);
         store = options.dataSource()
-                .<Supplier<Database>>map(source -> () -> Database.of(source))
-                .or(() -> ConfiguredStore.named(options.settings(), true))
+                .<Supplier<Database>>map(source -> () -> Database.of(source, schema))
+                .or(() -> ConfiguredStore.named(options.settings(), schema, true))
                 .map(this::storeIn);
         beginWork();
     }
@@ -228,8 +235,14 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         return new Rights(node, Stream.concat(askers.stream(), own).distinct().toList(), false);
     }
 
+    /// The store as a connection of the application sees it.
+    DurableStore storeOn(Connection connection) {
+        Optional<String> schema = store.isPresent() ? ownStore().schema() : ConfiguredStore.schemaIn(settings);
+        return DurableStore.joining(connection, storeId(), schema);
+    }
+
     /// The store that the application's connections must lead to.
-    String storeId() {
+    private String storeId() {
         if (store.isPresent()) {
             return ownStore().id();
         }
@@ -270,6 +283,26 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         }
     }
 
+    /// Lets a call for which this thread waits start in this process, also while that claims no others.
+    ClaimSwitch.Wait awaitOwn(String id) {
+        ClaimSwitch.Wait wait = claimSwitch.await(id);
+        if (!claimSwitch.claimsAll()) {
+            wakeAll();
+        }
+        return wait;
+    }
+
+    /// The same for a workflow, if that may start here itself. Its steps always may then.
+    ClaimSwitch.Wait awaitIn(Parent parent, String id) {
+        return Names.isStep(id)
+                ? () -> {}
+                : claimSwitch.awaitIn(parent.run().claim().run().seq(), id);
+    }
+
+    ClaimSwitch claimSwitch() {
+        return claimSwitch;
+    }
+
     NodeId nodeId() {
         return self.id();
     }
@@ -306,6 +339,14 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         } catch (DurableException e) {
             return Optional.of(e);
         }
+    }
+
+    boolean hasStore() {
+        return store.isPresent();
+    }
+
+    void join(DurableOptions.Transactions ofFramework) {
+        transactions = Optional.of(ofFramework);
     }
 
     @Override

@@ -60,7 +60,7 @@ final class Inspector {
         return statusOf(row);
     }
 
-    private CallRow visible(String id) {
+    CallRow visible(String id) {
         CallRow row = desk.row(id);
         desk.rights().require(Actions.seeCall(Desk.subject(row)));
         return row;

@@ -60,8 +60,7 @@ record Listing(Desk desk, Inspector inspector) {
         try {
             return query.cursor().map(Long::parseLong).orElse(Long.MAX_VALUE);
         } catch (NumberFormatException e) {
-            throw Errors.badValue(
-                    "'" + query.cursor().orElseThrow() + "' is no cursor; pass that of the previous page");
+            throw Errors.badCursor(query.cursor().orElseThrow());
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.hypha.durable.internal;
 
 import dev.hypha.durable.CallQuery;
+import dev.hypha.durable.CallSearch;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.Event;
 import dev.hypha.durable.Limit;
 import dev.hypha.durable.Start;
 import dev.hypha.durable.internal.data.Signals;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -39,6 +42,51 @@ record NodeOperator(DurableService service, List<Identity> users) implements Dur
     @Override
     public Page list(CallQuery query) {
         return requester().ask(new Request.ListCalls(query), Page.class);
+    }
+
+    @Override
+    public Page search(CallSearch search) {
+        return search.equals(CallSearch.of(search.query()))
+                ? list(search.query()) // which workers of every release answer
+                : requester().askNewer("this filter", new Request.Search(search), Page.class);
+    }
+
+    @Override
+    public long count(CallSearch search) {
+        return new Selections(requester()).count(search);
+    }
+
+    @Override
+    public Selection select(CallSearch search, Order order, int most, Predicate<Candidate> allowed) {
+        return new Selections(requester()).select(search, order, most, allowed);
+    }
+
+    @Override
+    public Applied apply(Order order, String token, Predicate<Candidate> allowed) {
+        return new Selections(requester()).apply(order, token, allowed);
+    }
+
+    @Override
+    public List<Event> awaited(String id) {
+        return askIfReadable(new Request.ReadAwaited(id), Request.Events.class)
+                .map(Request.Events::events)
+                .orElse(List.of());
+    }
+
+    @Override
+    public String arguments(String id) {
+        return shown(new Request.ShowArguments(id)).orElseThrow();
+    }
+
+    @Override
+    public Optional<String> result(String id) {
+        return shown(new Request.ShowResult(id));
+    }
+
+    private Optional<String> shown(Request<ValueDesk.Shown> request) {
+        return requester()
+                .askNewer("the view of arguments and results", request, ValueDesk.Shown.class)
+                .json();
     }
 
     @Override

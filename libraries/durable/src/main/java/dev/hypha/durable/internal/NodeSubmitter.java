@@ -11,6 +11,7 @@ import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Origin;
 import dev.hypha.durable.internal.data.Signals;
+import dev.hypha.durable.internal.data.StoredContext;
 import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.data.Timing;
 import dev.hypha.durable.internal.store.Inbox;
@@ -27,7 +28,7 @@ import java.util.OptionalLong;
 record NodeSubmitter(DurableService service, Optional<Connection> connection) implements Submitter {
     @Override
     public <R> Submitted<R> submit(String id, Call<R> call, Start start) {
-        NewCall added = newCall(Names.newId(id), call, start, List.of());
+        NewCall added = newRoot(id, call, start);
         Requester requester = Requester.current(service);
         Submissions.Stored stored =
                 requester.ask(new Request.Submit(added), Submissions.Stored.class, connection, found -> {
@@ -45,11 +46,18 @@ record NodeSubmitter(DurableService service, Optional<Connection> connection) im
         return new StoredCall<>(requester, stored.seq(), id, call, Optional.empty());
     }
 
+    private NewCall newRoot(String id, Call<?> call, Start start) {
+        NewCall added = newCall(Names.newId(id), call, start, List.of());
+        service.claimSwitch().submits(id);
+        return added;
+    }
+
     NewCall newCall(String id, Call<?> call, Start start, List<String> ancestorLanes) {
+        EncodedCall encoded = StoredOptions.withProgressTimeout(
+                EncodedCall.of(call, ancestorLanes, service.host()), start.progressTimeout());
         return new NewCall(
                 id,
-                StoredOptions.withProgressTimeout(
-                        EncodedCall.of(call, ancestorLanes, service.host()), start.progressTimeout()),
+                StoredContext.addTo(encoded, service.host().contextFor(call)),
                 Timing.of(start),
                 NewCall.laneOf(start),
                 new Origin(service.nodeId().name(), List.of(), service.host().currentTrace()));
@@ -92,8 +100,7 @@ record NodeSubmitter(DurableService service, Optional<Connection> connection) im
     @Override
     public boolean sendOrStart(String id, String topic, String key, Object value, Call<?> call, Start start) {
         return ask(new Request.SendOrStart(
-                newCall(Names.newId(id), call, start, List.of()),
-                new Inbox.Sent(topic, key, Signals.stored(value, Signals.named(topic)))));
+                newRoot(id, call, start), new Inbox.Sent(topic, key, Signals.stored(value, Signals.named(topic)))));
     }
 
     @Override

@@ -95,9 +95,7 @@ final class Relay {
                     preferred = worker.node();
                     return answer.get().json();
                 }
-                if (refusal.get()
-                        .message()
-                        .startsWith(Responder.UNREADABLE)) { // another worker may have a later release
+                if (anotherMayAnswer(request, refusal.get())) {
                     trouble = refusal.get().exception();
                     continue;
                 }
@@ -113,6 +111,13 @@ final class Relay {
             }
         } while (lost && System.nanoTime() - until < 0);
         throw trouble;
+    }
+
+    /// Another worker may have a later release, or the function whose values are to be shown.
+    private static boolean anotherMayAnswer(Request<?> request, Answer.Refusal refusal) {
+        boolean shows = request instanceof Request.ShowArguments || request instanceof Request.ShowResult;
+        return refusal.message().startsWith(Responder.UNREADABLE)
+                || (shows && refusal.code().equals(Errors.UNREADABLE));
     }
 
     /// @param awaitsOne whether it is an error that none is connected

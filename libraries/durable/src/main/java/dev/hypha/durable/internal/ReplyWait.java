@@ -34,7 +34,7 @@ record ReplyWait(Requester requester, String id, Inbox.Sent message) {
                 .service()
                 .currentParent()
                 .filter(it -> it.run().isHandedBack() || !it.run().isStopped());
-        Optional<Answer> answer = (parent.isPresent() ? awaitIn(parent.get(), timeout) : await(timeout)).answer();
+        Optional<Answer> answer = awaitAsOwn(parent, timeout).answer();
         answer.flatMap(Answer::refusal).ifPresent(refusal -> {
             throw refusal.exception();
         });
@@ -80,6 +80,13 @@ record ReplyWait(Requester requester, String id, Inbox.Sent message) {
         parent.journal().keep(question, Answer.of(reply), true);
         parent.journal().storeForAttempt();
         return reply;
+    }
+
+    private Replies.Reply awaitAsOwn(Optional<Parent> parent, Duration timeout) throws InterruptedException {
+        DurableService service = requester.service();
+        try (var _ = parent.isPresent() ? service.awaitIn(parent.get(), id) : service.awaitOwn(id)) {
+            return parent.isPresent() ? awaitIn(parent.get(), timeout) : await(timeout);
+        }
     }
 
     private Replies.Reply await(Duration timeout) throws InterruptedException {

@@ -5,12 +5,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.hypha.durable.CallQuery;
+import dev.hypha.durable.CallSearch;
 import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.Event;
 import dev.hypha.durable.Limit;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Json;
+import dev.hypha.durable.internal.data.Mark;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Timing;
 import dev.hypha.durable.internal.store.Inbox;
@@ -67,7 +70,14 @@ import java.util.TreeSet;
     @JsonSubTypes.Type(value = Request.ReadSenders.class, name = "signal-senders"),
     @JsonSubTypes.Type(value = Request.ListSchedules.class, name = "schedule-statuses"),
     @JsonSubTypes.Type(value = Request.TakeOver.class, name = "take-over"),
-    @JsonSubTypes.Type(value = Request.TakeOverSchedule.class, name = "take-over-schedule")
+    @JsonSubTypes.Type(value = Request.TakeOverSchedule.class, name = "take-over-schedule"),
+    @JsonSubTypes.Type(value = Request.Search.class, name = "search"),
+    @JsonSubTypes.Type(value = Request.Select.class, name = "select"),
+    @JsonSubTypes.Type(value = Request.NameSelected.class, name = "name-selected"),
+    @JsonSubTypes.Type(value = Request.ChangeSelected.class, name = "change-selected"),
+    @JsonSubTypes.Type(value = Request.ReadAwaited.class, name = "awaited"),
+    @JsonSubTypes.Type(value = Request.ShowArguments.class, name = "arguments"),
+    @JsonSubTypes.Type(value = Request.ShowResult.class, name = "result")
 })
 sealed interface Request<T> {
     /// Carries the request out.
@@ -106,7 +116,8 @@ sealed interface Request<T> {
                 Effect.JOINS;
             case Ask _, Retry _, ForceRetry _, Pause _, DefineLimit _, DefineSchedule _, Unschedule _ -> Effect.COMMITS;
             case PauseSchedule _, TriggerSchedule _, BackfillSchedule _, RemoveSchedule _ -> Effect.COMMITS;
-            case TakeOver _, TakeOverSchedule _ -> Effect.COMMITS;
+            case TakeOver _, TakeOverSchedule _, ChangeSelected _ -> Effect.COMMITS;
+            case Search _, Select _, NameSelected _, ReadAwaited _, ShowArguments _, ShowResult _ -> Effect.READS;
             case Find _,
                     ReadEnding _,
                     Unfinished _,
@@ -438,6 +449,59 @@ sealed interface Request<T> {
         public Boolean at(Desk desk) {
             new ScheduleDesk(desk).takeOver(name);
             return true;
+        }
+    }
+
+    record Search(CallSearch search) implements Request<DurableOperator.Page> {
+        @Override
+        public DurableOperator.Page at(Desk desk) {
+            return new SearchDesk(desk).page(search);
+        }
+    }
+
+    record Select(CallSearch search, Optional<DurableOperator.Order> order) implements Request<SelectionDesk.Batch> {
+        @Override
+        public SelectionDesk.Batch at(Desk desk) {
+            return new SelectionDesk(desk).select(search, order);
+        }
+    }
+
+    record NameSelected(List<Mark> marks) implements Request<SelectionDesk.Batch> {
+        @Override
+        public SelectionDesk.Batch at(Desk desk) {
+            return new SelectionDesk(desk).name(marks);
+        }
+    }
+
+    record ChangeSelected(DurableOperator.Order order, List<Mark> marks) implements Request<SelectionDesk.Done> {
+        @Override
+        public SelectionDesk.Done at(Desk desk) {
+            return new SelectionDesk(desk).give(order, marks);
+        }
+    }
+
+    record Events(List<Event> events) {}
+
+    record ReadAwaited(String id) implements Request<Events> {
+        @Override
+        public Events at(Desk desk) {
+            return new Events(desk.store()
+                    .queries()
+                    .awaited(new Inspector(desk).visible(id).seq()));
+        }
+    }
+
+    record ShowArguments(String id) implements Request<ValueDesk.Shown> {
+        @Override
+        public ValueDesk.Shown at(Desk desk) {
+            return new ValueDesk(desk).arguments(id);
+        }
+    }
+
+    record ShowResult(String id) implements Request<ValueDesk.Shown> {
+        @Override
+        public ValueDesk.Shown at(Desk desk) {
+            return new ValueDesk(desk).result(id);
         }
     }
 }

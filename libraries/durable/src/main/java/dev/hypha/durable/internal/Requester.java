@@ -2,10 +2,11 @@ package dev.hypha.durable.internal;
 
 import dev.hypha.TaskContext;
 import dev.hypha.durable.DurableException;
-import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.store.Transaction;
 import dev.hypha.durable.internal.worker.Parent;
 import dev.hypha.security.Identity;
+import dev.hypha.spi.internal.NodeLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -14,12 +15,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /// Makes requests on behalf of some identities: within the application's transaction if there is one, and through
 /// the journal of the parent that runs on this thread.
 ///
 /// @param askers without this node
 record Requester(DurableService service, List<Identity> askers) {
+    private static final Logger LOG = NodeLog.of(Requester.class);
+
     /// Acts for the callers of the function that runs on this thread, if one does.
     static Requester current(DurableService service) {
         return new Requester(
@@ -46,7 +50,33 @@ record Requester(DurableService service, List<Identity> askers) {
     /// @param given the connection of `Durable.in`
     /// @param check may refuse or reduce the answer before a parent's journal gets it
     <T> T ask(Request<T> request, Class<T> type, Optional<Connection> given, UnaryOperator<T> check) {
-        return and(deniedOwners(request)).send(request, type, given, check);
+        Requester all = and(deniedOwners(request));
+        try {
+            return all.send(request, type, given, check);
+        } catch (DurableException e) {
+            if (!Errors.isOfClearedStore(e) || !renewsStoreFor(request, given)) {
+                throw e;
+            }
+            LOG.warn("HYP-DUR-009 the tables of durable calls were emptied or dropped, so the store begins anew");
+            return all.send(request, type, given, check);
+        }
+    }
+
+    /// Only new work does that. A worker that did it by itself would get in the way of a backup that is restored.
+    private boolean renewsStoreFor(Request<?> request, Optional<Connection> given) {
+        return (request instanceof Request.Submit
+                        || request instanceof Request.SendOrStart
+                        || request instanceof Request.DefineLimit
+                        || request instanceof Request.DefineSchedule)
+                && service.answersItself(askers)
+                && joined(request, given)
+                        .map(Transaction::store)
+                        .orElseGet(service::ownStore)
+                        .renewIfCleared();
+    }
+
+    private Optional<Transaction> joined(Request<?> request, Optional<Connection> given) {
+        return given.map(connection -> transactionOn(connection, _ -> {})).or(() -> frameworkTransaction(request));
     }
 
     /// A step must not store a call that a rule denies to the owner of its work, who may be none of its callers.
@@ -60,8 +90,7 @@ record Requester(DurableService service, List<Identity> askers) {
     }
 
     private <T> T send(Request<T> request, Class<T> type, Optional<Connection> given, UnaryOperator<T> check) {
-        Optional<Transaction> joined =
-                given.map(connection -> transactionOn(connection, _ -> {})).or(() -> frameworkTransaction(request));
+        Optional<Transaction> joined = joined(request, given);
         Optional<Parent> parent = service.currentParent();
         if (parent.isEmpty() && joined.isEmpty()) {
             return check.apply(service.ask(request, type, askers));
@@ -86,7 +115,7 @@ record Requester(DurableService service, List<Identity> askers) {
     }
 
     private Transaction transactionOn(Connection connection, Consumer<Runnable> afterCommit) {
-        return new Transaction(DurableStore.joining(connection, service.storeId()), afterCommit);
+        return new Transaction(service.storeOn(connection), afterCommit);
     }
 
     Optional<Transaction> frameworkTransaction(Request<?> request) {
@@ -114,6 +143,17 @@ record Requester(DurableService service, List<Identity> askers) {
                     };
         } catch (SQLException e) {
             return false; // the transaction has failed
+        }
+    }
+
+    /// Makes a request that older releases cannot read.
+    ///
+    /// @param feature what they lack, for the error
+    <T> T askNewer(String feature, Request<T> request, Class<T> type) {
+        try {
+            return ask(request, type);
+        } catch (DurableException e) {
+            throw Errors.withoutCode(e).startsWith(Responder.UNREADABLE) ? Errors.olderWorkers(feature, e) : e;
         }
     }
 

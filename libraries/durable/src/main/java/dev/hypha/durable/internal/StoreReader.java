@@ -18,7 +18,8 @@ public final class StoreReader implements AutoCloseable {
     public StoreReader(DurableOptions options) {
         this.database = Optional.ofNullable(options.settings().get(DurableLibrary.PATH.text()))
                 .map(path -> Database.sqliteAsItIs(Path.of(path)))
-                .orElseGet(() -> ConfiguredStore.named(options.settings(), false)
+                .orElseGet(() -> ConfiguredStore.named(
+                                options.settings(), ConfiguredStore.schemaIn(options.settings()), false)
                         .orElseThrow()
                         .get());
     }

@@ -8,9 +8,11 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.durable.CallQuery;
+import dev.hypha.durable.CallSearch;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.DurableOperator.Order;
 import dev.hypha.durable.Limit;
 import dev.hypha.durable.Start;
 import dev.hypha.durable.TeamOrdersCalls;
@@ -18,6 +20,7 @@ import dev.hypha.durable.Teams;
 import dev.hypha.durable.TestDatabase;
 import dev.hypha.durable.Warnings;
 import dev.hypha.durable.internal.data.Json;
+import dev.hypha.durable.internal.data.Mark;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Timing;
 import dev.hypha.durable.internal.store.Inbox;
@@ -59,6 +62,13 @@ class RightsTableTest {
             signal-senders     no     no      no      yes    yes    yes
             published          no     no      no      yes    yes    yes
             list               no     none    none    yes    yes    yes
+            search             no     none    none    yes    yes    yes
+            select             no     none    none    yes    yes    yes
+            name-selected      none   none    none    yes    yes    yes
+            change-selected    none   none    none    logged no     logged
+            awaited            no     no      no      yes    yes    yes
+            arguments          no     no      no      no     logged no
+            result             no     no      no      no     no     no
             owners             none   none    none    yes    yes    yes
             count              no     no      no      no     yes    yes
             signal             no     no      no      logged no     logged
@@ -87,7 +97,16 @@ class RightsTableTest {
             pause              no     no      no      logged no     logged
             """;
 
-    private static final Set<String> LISTS = Set.of("list", "owners", "rules", "schedule-statuses", "paused-schedules");
+    private static final Set<String> LISTS = Set.of(
+            "list",
+            "search",
+            "select",
+            "name-selected",
+            "change-selected",
+            "owners",
+            "rules",
+            "schedule-statuses",
+            "paused-schedules");
     private static final Cron LEAP_DAYS = Cron.of("0 0 29 2 *", ZoneOffset.UTC);
     private static final Start LATER = Start.after(ofDays(9));
 
@@ -115,6 +134,8 @@ class RightsTableTest {
                     allow("orders", "permissions: [administer], functions: [shop.Orders.*]"),
                     allow("partner", "functions: [shop.Orders.*]"),
                     allow("partner", "functions: [shop.Orders.*], signals: ['*'], owners: [self]"),
+                    allow("reader", "functions: [shop.Orders.*], shows: [arguments]"),
+                    allow("partner", "functions: [shop.Orders.*], shows: [arguments, result]"),
                     allow("payroll", "permissions: [administer], functions: [shop.Payroll.*]"));
             worker = DurableService.of(teams.worker("a", "durable.concurrency=0"));
             List<String> lines =
@@ -146,6 +167,7 @@ class RightsTableTest {
             try {
                 String answer = Json.write(ask(service, request));
                 verdict = LISTS.contains(kind) && !answer.contains(name) ? "none" : "yes";
+                verdict = answer.contains("HYP-AUTH-001") ? "no" : verdict;
             } catch (DurableException e) {
                 verdict = e.kind() == DurableException.Kind.DENIED ? "no" : e.code();
             }
@@ -180,7 +202,7 @@ class RightsTableTest {
             orders.cancel(name);
         }
         return aboutCall(
-                kind, call, worker.ownStore().queries().row(name).orElseThrow().seq());
+                kind, call, worker.ownStore().queries().row(name).orElseThrow().mark());
     }
 
     private static Request<?> aboutSchedule(String kind, String name, NewCall call) {
@@ -199,7 +221,9 @@ class RightsTableTest {
         };
     }
 
-    private static Request<?> aboutCall(String kind, NewCall call, long seq) {
+    private static Request<?> aboutCall(String kind, NewCall call, Mark mark) {
+        long seq = mark.seq();
+        CallSearch search = CallSearch.of(CallQuery.ALL.startingWith(call.id()));
         String id = call.id();
         Inbox.Sent message = new Inbox.Sent("items", "1", "1");
         return switch (kind) {
@@ -215,6 +239,13 @@ class RightsTableTest {
             case "signal-senders" -> new Request.ReadSenders(id);
             case "published" -> new Request.ReadPublished(id, Optional.empty());
             case "list" -> new Request.ListCalls(CallQuery.ALL.startingWith(id));
+            case "search" -> new Request.Search(search);
+            case "select" -> new Request.Select(search, Optional.of(Order.CANCEL));
+            case "name-selected" -> new Request.NameSelected(List.of(mark));
+            case "change-selected" -> new Request.ChangeSelected(Order.CANCEL, List.of(mark));
+            case "awaited" -> new Request.ReadAwaited(id);
+            case "arguments" -> new Request.ShowArguments(id);
+            case "result" -> new Request.ShowResult(id);
             case "owners" -> new Request.ReadOwners(List.of(id));
             case "count" -> new Request.Count();
             case "signal" -> new Request.Signal(id, "approval", "1");

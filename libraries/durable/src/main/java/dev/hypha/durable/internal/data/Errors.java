@@ -15,8 +15,13 @@ public final class Errors {
     public static final String BAD_VALUE = "HYP-DUR-015";
     public static final String UNREADABLE = "HYP-DUR-019";
     public static final String BLOCKED = "HYP-DUR-021";
+    public static final String OLDER_WORKERS = "HYP-DUR-050";
     public static final String CLOSED = RuntimeClosed.CODE;
 
+    /// What PostgreSQL calls a table that does not exist.
+    public static final String MISSING_TABLE_STATE = "42P01";
+
+    private static final String NO_ROW_STATE = "02000";
     private static final String UNKNOWN = "HYP-DUR-007";
 
     private Errors() {}
@@ -86,6 +91,23 @@ public final class Errors {
                         + " or it was deleted; 'hypha durable ls' lists the calls");
     }
 
+    public static DurableException badCursor(String cursor) {
+        return badValue("'" + cursor + "' is no cursor; pass that of the previous page");
+    }
+
+    /// No worker can read a request.
+    ///
+    /// @param feature such as `this filter`
+    public static DurableException olderWorkers(String feature, DurableException refusal) {
+        DurableException e = new DurableException(
+                Kind.INVALID,
+                OLDER_WORKERS,
+                "all workers with the store run an older release of Hypha, which lacks " + feature
+                        + "; upgrade one of them, or give 'hypha durable' the store with --path or --url");
+        e.initCause(refusal);
+        return e;
+    }
+
     public static DurableException wrongState(String what) {
         return new DurableException(Kind.CONFLICT, "HYP-DUR-008", what);
     }
@@ -93,6 +115,29 @@ public final class Errors {
     public static DurableException damaged(String what) {
         return new DurableException(
                 Kind.UNUSABLE, DAMAGED, what + "; restore the data from a backup, or delete it and submit it again");
+    }
+
+    public static DurableException withoutHeader() {
+        DurableException e = damaged("the table hypha_durable_meta has 0 rows instead of one");
+        e.initCause(new SQLException("no row", NO_ROW_STATE));
+        return e;
+    }
+
+    /// Whether the store may have been emptied or dropped while the node ran.
+    public static boolean isOfClearedStore(DurableException e) {
+        return e.getCause() instanceof SQLException cause
+                && (NO_ROW_STATE.equals(cause.getSQLState()) || MISSING_TABLE_STATE.equals(cause.getSQLState()));
+    }
+
+    /// Its kind is that of a replica which may become the primary.
+    public static DurableException readOnlyTransaction(SQLException cause) {
+        DurableException e = new DurableException(
+                Kind.UNAVAILABLE,
+                "HYP-DUR-002",
+                "nothing was stored, because the application's transaction is read-only; remove its readOnly = true,"
+                        + " or make the request outside it. Else its connection leads to a replica");
+        e.initCause(new SQLException("read-only", cause.getSQLState()));
+        return e;
     }
 
     public static DurableException damagedFile(String what) {

@@ -10,7 +10,11 @@ public enum OptionNote {
     WORKER("worker"),
 
     /// The function of the workflow that a compensation undoes, which may be deleted before it.
-    UNDOES("undoes");
+    UNDOES("undoes"),
+    /// The application that has declared a schedule.
+    APPLICATION("application"),
+    /// A [StoredContext].
+    CONTEXT("context");
 
     private final String field;
 
@@ -27,8 +31,12 @@ public enum OptionNote {
         return new EncodedCall(next.kind(), options, next.arguments());
     }
 
+    public EncodedCall addTo(EncodedCall call, String value) {
+        return new EncodedCall(call.kind(), set(call.options(), Optional.of(value)), call.arguments());
+    }
+
     /// Damaged options have none. Their call never runs.
-    Optional<String> in(String options) {
+    public Optional<String> in(String options) {
         return options.contains(field)
                 ? parsed(options).map(all -> all.path(field).textValue()).filter(text -> !text.isBlank())
                 : Optional.empty();

@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.Mark;
 import dev.hypha.durable.internal.data.Ownership;
 import dev.hypha.durable.internal.data.Wake;
 import java.sql.ResultSet;
@@ -45,6 +46,10 @@ public record CallRow(
             CASE WHEN q.state = 'running' AND q.waiting IS NULL THEN 'RUNNING' WHEN q.state = 'running' OR (q.waiting IS NOT NULL AND q.due > {now}) THEN 'WAITING'
                 WHEN q.due > {now} THEN 'DELAYED' ELSE 'QUEUED' END""";
 
+    /// The [CallState] of a call with its rows `q` and `o`, which it may lack.
+    static final String STATE =
+            "CASE WHEN o.seq IS NOT NULL THEN o.state WHEN q.seq IS NULL THEN 'FAILED' ELSE " + LIVE_STATE + " END";
+
     /// Needs a condition on `c`.
     static final String SELECT = """
             SELECT c.seq, c.id, c.function_id, c.function_name, c.priority, c.placement, c.unit, c.options,
@@ -54,12 +59,19 @@ public record CallRow(
                 (SELECT 1 FROM $leases WHERE id = q.owner AND expires >= {clock}) AS has_lease,
                 COALESCE(o.attempt, q.attempt, 1) AS attempt, COALESCE(o.node, q.node) AS node, o.ended,
                 CASE WHEN o.seq IS NULL THEN q.failure ELSE o.failure END AS failure,
-                CASE WHEN o.seq IS NOT NULL THEN o.state WHEN q.seq IS NULL THEN 'FAILED' ELSE
-            """ + LIVE_STATE + """
-                END AS state,
-            """ + Owners.PARENT_FUNCTION + "\n" + """
+            """ + STATE + " AS state, " + Owners.PARENT_FUNCTION + "\n" + """
             FROM $calls c LEFT JOIN $queue q ON q.seq = c.seq LEFT JOIN $outcomes o ON o.seq = c.seq WHERE
             """;
+
+    /// Whether it waits for other code, or for a corrected signal.
+    public boolean isBlocked() {
+        return place.equals("ready")
+                && waiting.filter(it -> it.startsWith(Parking.BLOCKED)).isPresent();
+    }
+
+    public Mark mark() {
+        return new Mark(seq, ended.isPresent(), ended.orElse(submitted));
+    }
 
     static CallRow read(ResultSet row) throws SQLException {
         return new CallRow(

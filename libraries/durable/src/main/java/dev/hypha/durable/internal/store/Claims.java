@@ -178,6 +178,54 @@ public final class Claims {
                 List.of(queue, since, by.lease(), by.function(), most)));
     }
 
+    /// Like [#claim], but only among some calls.
+    public List<Claim> claimAmong(Claimant by, long queue, long[] seqs, int most) {
+        return claim(new Wish(
+                by,
+                "seq {among} SELECT seq FROM $queue WHERE seq {in} AND state = 'ready' AND queue = ?"
+                        + " AND due <= {now} AND " + MAY_START + " ORDER BY due, seq LIMIT ? {skip} {end}",
+                List.of(seqs, queue, by.lease(), by.function(), most)));
+    }
+
+    /// The numbers of the calls with some ids and of all their steps, as far as they have not ended.
+    public long[] unfinishedWithSteps(List<String> ids) {
+        return database.read(sql -> sql.longs("""
+                WITH RECURSIVE tree (seq) AS (
+                    SELECT seq FROM $calls WHERE id {in}
+                    UNION ALL SELECT c.seq FROM tree JOIN $calls c ON c.parent = tree.seq)
+                SELECT seq FROM tree WHERE (SELECT 1 FROM $queue WHERE seq = tree.seq) = 1
+                """, (Object) ids.toArray(String[]::new)));
+    }
+
+    /// The ids of the calls that take the places for which some calls wait under their limits.
+    public List<String> aheadInLanes(long[] seqs) {
+        return database.read(sql -> sql.texts("""
+                SELECT (SELECT id FROM $calls WHERE seq = q.seq) FROM $queue q
+                WHERE lane IS NOT NULL AND state IN ('ready', 'alone', 'running')
+                    AND lane {among} SELECT lane FROM $queue WHERE seq {in} AND state = 'held' {end}
+                """, (Object) seqs));
+    }
+
+    /// The ids of the compensations of some calls and their steps, as far as these run or may still run.
+    public List<String> compensationsOf(List<String> ids) {
+        return database.read(sql -> sql.texts("""
+                WITH RECURSIVE tree (seq) AS (
+                    SELECT seq FROM $calls WHERE id {in}
+                    UNION ALL SELECT c.seq FROM tree JOIN $calls c ON c.parent = tree.seq)
+                SELECT id FROM (SELECT seq, state, 'hypha:compensation/' || seq || '/' || name AS id FROM $waits
+                    WHERE seq {among} SELECT seq FROM tree {end} AND kind = 'compensation') w
+                WHERE (SELECT 1 FROM $queue WHERE seq = (SELECT seq FROM $calls WHERE id = w.id)) = 1
+                    OR (state = 'open' AND COALESCE((SELECT state FROM $outcomes WHERE seq = w.seq), '') <> 'SUCCEEDED')
+                """, (Object) ids.toArray(String[]::new)));
+    }
+
+    /// Those of some ids whose calls have an outcome.
+    public List<String> endedAmong(List<String> ids) {
+        return database.read(sql -> sql.texts(
+                "SELECT id FROM $calls c WHERE id {in} AND (SELECT 1 FROM $outcomes WHERE seq = c.seq) = 1",
+                (Object) ids.toArray(String[]::new)));
+    }
+
     /// Keeps other workers away from a call that must run alone, while this one lets its own calls end.
     public boolean reserve(long lease, long seq) {
         return database.single(sql -> sql.update(

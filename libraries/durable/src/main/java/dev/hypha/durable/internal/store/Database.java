@@ -63,16 +63,24 @@ public abstract class Database implements AutoCloseable {
 
     /// Opens a pool of connections to PostgreSQL.
     public static Database postgres(String url, Optional<String> username, Supplier<Optional<String>> password) {
-        return PostgresDatabase.open(url, username, password);
+        return postgres(url, username, password, Optional.empty());
+    }
+
+    /// The same for a store whose schema may be chosen.
+    ///
+    /// @param schema that of the tables; without it, they are looked for on the search path
+    public static Database postgres(
+            String url, Optional<String> username, Supplier<Optional<String>> password, Optional<String> schema) {
+        return PostgresDatabase.open(url, username, password, schema);
     }
 
     /// Uses the database of an application. Of SQLite only the file is taken, because its writers must be in one line.
-    public static Database of(DataSource source) {
+    public static Database of(DataSource source, Optional<String> schema) {
         String file;
-        try (Connection connection = source.getConnection()) {
+        try (Connection connection = OwnThread.connectionOf(source)) {
             Dialect dialect = Dialect.of(connection);
             if (dialect instanceof PostgresDialect) {
-                return PostgresDatabase.ofApplication(source);
+                return PostgresDatabase.ofApplication(source, schema);
             }
             file = new Sql(connection, dialect)
                     .texts("SELECT COALESCE(file, '') FROM pragma_database_list WHERE name = 'main'")
@@ -89,6 +97,11 @@ public abstract class Database implements AutoCloseable {
     /// Where the database is, without secrets.
     public final String name() {
         return name;
+    }
+
+    /// The schema that its statements name, once one has run.
+    Optional<String> schema() {
+        return Optional.empty();
     }
 
     final <T> T read(Work<T> work) {

@@ -8,8 +8,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// What differs between the databases: some words of [Sql], and the three operations that every call goes through,
@@ -45,19 +48,33 @@ abstract class Dialect {
             c.placement, c.unit, c.options, c.arguments, c.callers, c.trace, c.origin, c.due,
             """ + Owners.PARENT_FUNCTION + "\n";
 
+    /// A table, an index such as `$queue_ready`, or the table of a column. Only the first can have a schema.
+    private static final Pattern NAME = Pattern.compile("\\$([a-z_]+\\.?)");
+
+    private final String qualifier;
     private final Map<String, String> words;
     private final Map<String, String> expanded = new ConcurrentHashMap<>();
 
-    Dialect(Map<String, String> words) {
+    /// @param qualifier stands before the name of each table
+    Dialect(String qualifier, Map<String, String> words) {
+        this.qualifier = qualifier;
         this.words = words;
     }
 
     static Dialect of(Connection connection) throws SQLException {
+        return of(connection, Optional.empty());
+    }
+
+    /// @param schema that of the tables in PostgreSQL; without it, the connection's search path decides
+    static Dialect of(Connection connection, Optional<String> schema) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName();
         return switch (product) {
-            case "PostgreSQL" -> PostgresDialect.INSTANCE;
+            case "PostgreSQL" -> PostgresDialect.in(schema);
             case "SQLite" -> SqliteDialect.INSTANCE;
-            default -> throw Errors.unsupported(product, "use PostgreSQL, or set durable.path");
+            default ->
+                throw Errors.unsupported(
+                        product,
+                        "set durable.url to a PostgreSQL, or durable.path to a SQLite file; in Spring Boot these keys begin with 'hypha.'");
         };
     }
 
@@ -70,7 +87,9 @@ abstract class Dialect {
             for (var word : words.entrySet()) {
                 sql = sql.replace("{" + word.getKey() + "}", word.getValue());
             }
-            return sql.replace("$", "hypha_durable_");
+            return NAME.matcher(sql)
+                    .replaceAll(name -> Matcher.quoteReplacement(
+                            (name.group(1).matches("[a-z]+") ? qualifier : "") + "hypha_durable_" + name.group(1)));
         });
     }
 
@@ -108,6 +127,12 @@ abstract class Dialect {
     void tookToken(Sql sql) throws SQLException {}
 
     abstract boolean hasTables(Sql sql) throws SQLException;
+
+    /// Precedes the creation of the tables.
+    void createSchema(Sql sql) throws SQLException {}
+
+    /// Gives emptied tables the rows that new ones have, except that of `meta`.
+    void refill(Sql sql) throws SQLException {}
 
     /// The names of the indexes of the table `waits`.
     abstract List<String> indexesOfWaits(Sql sql) throws SQLException;

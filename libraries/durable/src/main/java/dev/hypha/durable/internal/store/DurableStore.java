@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal.store;
 
+import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Millis;
 import java.sql.Connection;
 import java.time.Duration;
@@ -39,7 +40,28 @@ public final class DurableStore implements AutoCloseable {
     ///
     /// @param id the store that the connection must lead to
     public static DurableStore joining(Connection connection, String id) {
-        return new DurableStore(new Joined(connection), id);
+        return joining(connection, id, Optional.empty());
+    }
+
+    /// The same for a store whose schema may be known.
+    ///
+    /// @param schema that of the store; without it, the connection's search path decides
+    public static DurableStore joining(Connection connection, String id, Optional<String> schema) {
+        return new DurableStore(new Joined(connection, schema), id);
+    }
+
+    /// The schema of its tables in PostgreSQL.
+    public Optional<String> schema() {
+        return database.schema();
+    }
+
+    /// Begins anew if the tables are gone or all empty, and returns whether they can be used now.
+    public boolean renewIfCleared() {
+        try {
+            return Schema.renew(database, id);
+        } catch (DurableException e) {
+            return false; // some tables or rows are left
+        }
     }
 
     /// Does work in one transaction, which gives up at the locks of applications.
@@ -77,6 +99,14 @@ public final class DurableStore implements AutoCloseable {
 
     public Submissions submissions() {
         return new Submissions(database, id);
+    }
+
+    public Searches searches() {
+        return new Searches(database);
+    }
+
+    public MarkedOrders markedOrders() {
+        return new MarkedOrders(database);
     }
 
     public Claims claims() {

@@ -19,20 +19,22 @@ public final class Orders {
 
     /// Returns false if the call had succeeded or been cancelled, or refuses it.
     public boolean cancel(long seq, boolean force) {
-        return database.transaction(sql -> {
-            Optional<LiveRow> row = LiveRow.lock(sql, seq);
-            if (row.isPresent() && !row.get().isDead()) {
-                return new Endings(sql).cancel(row.get(), force);
-            }
-            boolean wasDeadLetter = sql.update(
-                            "UPDATE $outcomes SET state = 'CANCELLED', ended = {now} WHERE seq = ? AND state = 'FAILED' AND step = 0",
-                            seq)
-                    > 0;
-            if (row.isPresent()) {
-                var _ = Undoing.advance(sql, seq, true);
-            }
-            return wasDeadLetter;
-        });
+        return database.transaction(sql -> cancel(sql, seq, force));
+    }
+
+    static boolean cancel(Sql sql, long seq, boolean force) throws SQLException {
+        Optional<LiveRow> row = LiveRow.lock(sql, seq);
+        if (row.isPresent() && !row.get().isDead()) {
+            return new Endings(sql).cancel(row.get(), force);
+        }
+        boolean wasDeadLetter = sql.update(
+                        "UPDATE $outcomes SET state = 'CANCELLED', ended = {now} WHERE seq = ? AND state = 'FAILED' AND step = 0",
+                        seq)
+                > 0;
+        if (row.isPresent()) {
+            var _ = Undoing.advance(sql, seq, true);
+        }
+        return wasDeadLetter;
     }
 
     /// Gives a call that has never started another time, also if it was cancelled.

@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 /// worker of any release claims it in time. A signal or the end of an awaited call leaves a notice, which moves that
 /// time forward. Workers of the first release with durable calls lose such notices, which [#sweep] repairs.
 public final class Parking {
+    /// How the reason of a blocked call begins.
+    static final String BLOCKED = "is blocked: ";
+
     private static final int BATCH = 1_000;
     private static final long LOCKED_MILLIS = 1_000;
     private static final long BLOCKED_MILLIS_MIN = 250;
@@ -145,7 +148,7 @@ public final class Parking {
         long now = sql.now();
         long since = sql.longs("SELECT min(expires) FROM $waits WHERE seq = ? AND kind = 'blocked'", row.seq())[0];
         Wake wake = Wake.blockedUntil(now + Math.clamp((now - since) / 4, BLOCKED_MILLIS_MIN, BLOCKED_MILLIS_MAX));
-        var _ = park(sql, Map.of(row.seq(), wake.write("is blocked: " + why.code() + " " + why.message())));
+        var _ = park(sql, Map.of(row.seq(), wake.write(BLOCKED + why.code() + " " + why.message())));
         return true;
     }
 

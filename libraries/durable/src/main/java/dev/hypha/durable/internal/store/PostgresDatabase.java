@@ -35,25 +35,34 @@ final class PostgresDatabase extends Database {
     private final Runnable closing;
     private final Optional<SpareConnection> spare;
     private final List<Reserved> reserved = new CopyOnWriteArrayList<>();
+    private final Optional<String> chosenSchema;
+    private volatile @Nullable PostgresDialect dialect;
 
-    private PostgresDatabase(String name, DataSource source, Optional<SpareConnection> spare, Runnable closing) {
+    private PostgresDatabase(
+            String name,
+            DataSource source,
+            Optional<String> schema,
+            Optional<SpareConnection> spare,
+            Runnable closing) {
         super(name);
+        this.chosenSchema = schema;
         this.spare = spare;
         this.source = source;
         this.closing = closing;
     }
 
-    static PostgresDatabase open(String url, Optional<String> username, Supplier<Optional<String>> password) {
+    static PostgresDatabase open(
+            String url, Optional<String> username, Supplier<Optional<String>> password, Optional<String> schema) {
         PostgresSettings settings = new PostgresSettings(
                 "hypha-durable", url, username, password, CONNECTION_TIMEOUT, TIMEOUT, PostgresSettings.Tls.WARN);
         HikariDataSource pool = PostgresPool.open(settings, CONNECTIONS_MAX);
-        return new PostgresDatabase(settings.address(), pool, Optional.empty(), pool::close);
+        return new PostgresDatabase(settings.address(), pool, schema, Optional.empty(), pool::close);
     }
 
-    static PostgresDatabase ofApplication(DataSource source) {
+    static PostgresDatabase ofApplication(DataSource source, Optional<String> schema) {
         Optional<SpareConnection> spare = SpareConnection.of(source);
         return new PostgresDatabase(
-                "the application's database", source, spare, () -> spare.ifPresent(SpareConnection::close));
+                "the application's database", source, schema, spare, () -> spare.ifPresent(SpareConnection::close));
     }
 
     @Override
@@ -61,7 +70,7 @@ final class PostgresDatabase extends Database {
         if (spare.isPresent() && spare.get().take()) {
             return spare.get().useAndReturn(connection -> runOn(connection, mode, Integer.MAX_VALUE, work));
         }
-        try (Connection connection = source.getConnection()) {
+        try (Connection connection = OwnThread.connectionOf(source)) {
             return runOn(connection, mode, Integer.MAX_VALUE, work);
         }
     }
@@ -90,7 +99,7 @@ final class PostgresDatabase extends Database {
             connection.setNetworkTimeout(Runnable::run, wanted);
         }
         try {
-            Sql sql = new Sql(connection, PostgresDialect.INSTANCE, prelude(mode, wanted), !mode.isTransaction());
+            Sql sql = new Sql(connection, dialectOn(connection), prelude(mode, wanted), !mode.isTransaction());
             return mode.isTransaction() ? inTransaction(connection, sql, work) : work.run(sql);
         } catch (SQLException e) {
             PostgresPool.renewAfterFailover(source, e);
@@ -105,6 +114,20 @@ final class PostgresDatabase extends Database {
                 // The connection has ended, which the work has reported if it mattered.
             }
         }
+    }
+
+    private PostgresDialect dialectOn(Connection connection) throws SQLException {
+        @Nullable PostgresDialect known = dialect;
+        if (known == null) {
+            known = StoreSchema.find(connection, chosenSchema);
+            dialect = known;
+        }
+        return known;
+    }
+
+    @Override
+    Optional<String> schema() {
+        return Optional.ofNullable(dialect).flatMap(PostgresDialect::schema);
     }
 
     /// @param connection one that commits automatically, as it does again afterwards
@@ -157,7 +180,7 @@ final class PostgresDatabase extends Database {
         @Override
         <T> T runOnce(Mode mode, Work<T> work) throws SQLException {
             @Nullable Connection kept = idle.getAndSet(null);
-            Connection connection = kept == null ? source.getConnection() : kept;
+            Connection connection = kept == null ? OwnThread.connectionOf(source) : kept;
             boolean usable = false;
             try {
                 // Twice as long after each failure, in case the server is only slow.

@@ -6,11 +6,16 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The statements of PostgreSQL.
 final class PostgresDialect extends Dialect {
-    static final PostgresDialect INSTANCE = new PostgresDialect();
+    /// Its statements name no schema.
+    static final PostgresDialect INSTANCE = new PostgresDialect(Optional.empty());
+
+    private static final Map<String, PostgresDialect> BY_SCHEMA = new ConcurrentHashMap<>();
 
     /// Any number would do: "hyphadur" in ASCII.
     private static final long ADVISORY_LOCK = 0x6879706861647572L;
@@ -36,27 +41,47 @@ final class PostgresDialect extends Dialect {
             RETURNING seq
             """;
 
-    private PostgresDialect() {
-        super(Map.ofEntries(
-                Map.entry("clock", "(floor(date_part('epoch', statement_timestamp()) * 1000)::bigint)"),
-                Map.entry("in", "= ANY(?)"),
-                Map.entry("texts", "unnest(?::text[]) AS given (value)"),
-                Map.entry("among", "= ANY(ARRAY("),
-                Map.entry("end", "))"),
-                Map.entry("position", "strpos"),
-                Map.entry("newline", "chr(10)"),
-                Map.entry("lock", "FOR UPDATE"),
-                Map.entry("share", "FOR KEY SHARE"),
-                Map.entry("skip", "FOR UPDATE SKIP LOCKED"),
-                // A subquery is evaluated once, when the first row needs it, and so after the rows were locked.
-                Map.entry("next token", "(SELECT nextval('$tokens'))"),
-                Map.entry("serial", "bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY"),
-                Map.entry("number", "bigint"),
-                Map.entry("name", "text COLLATE \"C\""),
-                Map.entry("bytes", "bytea"),
-                Map.entry("tokens", "CREATE SEQUENCE $tokens"),
-                // By default a large table is cleaned only when a fifth of it is dead.
-                Map.entry("busy", "WITH (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_threshold = 5000)")));
+    private final Optional<String> schema;
+
+    static PostgresDialect in(Optional<String> schema) {
+        return schema.map(name -> BY_SCHEMA.computeIfAbsent(name, _ -> new PostgresDialect(schema)))
+                .orElse(INSTANCE);
+    }
+
+    private static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    private PostgresDialect(Optional<String> schema) {
+        super(
+                schema.map(name -> quoted(name) + ".").orElse(""),
+                Map.ofEntries(
+                        Map.entry("clock", "(floor(date_part('epoch', statement_timestamp()) * 1000)::bigint)"),
+                        Map.entry("in", "= ANY(?)"),
+                        Map.entry("texts", "unnest(?::text[]) AS given (value)"),
+                        Map.entry("among", "= ANY(ARRAY("),
+                        Map.entry("end", "))"),
+                        Map.entry("position", "strpos"),
+                        Map.entry("newline", "chr(10)"),
+                        Map.entry("lock", "FOR UPDATE"),
+                        Map.entry("share", "FOR KEY SHARE"),
+                        Map.entry("skip", "FOR UPDATE SKIP LOCKED"),
+                        // A subquery is evaluated once, when the first row needs it, and so after the rows were locked.
+                        Map.entry("next token", "(SELECT nextval('$tokens'))"),
+                        Map.entry("serial", "bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY"),
+                        Map.entry("number", "bigint"),
+                        Map.entry("name", "text COLLATE \"C\""),
+                        Map.entry("bytes", "bytea"),
+                        Map.entry("tokens", "CREATE SEQUENCE $tokens"),
+                        // By default a large table is cleaned only when a fifth of it is dead.
+                        Map.entry(
+                                "busy",
+                                "WITH (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_threshold = 5000)")));
+        this.schema = schema;
+    }
+
+    Optional<String> schema() {
+        return schema;
     }
 
     @Override
@@ -68,8 +93,17 @@ final class PostgresDialect extends Dialect {
     boolean hasTables(Sql sql) throws SQLException {
         // Not to_regclass: within a transaction, it may not see what another one has just created.
         return sql.exists("""
-                SELECT 1 FROM pg_catalog.pg_tables WHERE tablename = '$meta' AND schemaname = ANY(current_schemas(false))
-                """);
+                SELECT 1 FROM pg_catalog.pg_tables WHERE tablename = 'hypha_durable_meta'
+                    AND COALESCE(schemaname = ?, schemaname = ANY(current_schemas(false)))
+                """, schema);
+    }
+
+    /// `IF NOT EXISTS` would need the right to create one also if it exists.
+    @Override
+    void createSchema(Sql sql) throws SQLException {
+        if (schema.isPresent() && !sql.exists("SELECT 1 FROM pg_catalog.pg_namespace WHERE nspname = ?", schema)) {
+            sql.update("CREATE SCHEMA " + quoted(schema.get()));
+        }
     }
 
     @Override

@@ -3,17 +3,20 @@ package dev.hypha.durable.internal.store;
 import dev.hypha.durable.CallQuery;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.Event;
 import dev.hypha.durable.internal.data.CheckedBytes;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.Ownership;
+import dev.hypha.durable.internal.data.Wake;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -174,6 +177,30 @@ public final class Queries {
                         row.getInt("done") != 0),
                 seq,
                 DETAILS_MAX));
+    }
+
+    /// The signals and topics of a call's wait, and the signals whose values a sender may replace.
+    public List<Event> awaited(long seq) {
+        return database.read(sql -> {
+            Set<Event> events = new LinkedHashSet<>();
+            for (String waiting : sql.texts("SELECT waiting FROM $queue WHERE seq = ? AND waiting IS NOT NULL", seq)) {
+                Wake wake = Wake.read(waiting);
+                wake.signals().forEach(name -> events.add(Event.signal(name)));
+                wake.topics().forEach(topic -> events.add(Event.message(topic)));
+            }
+            sql.texts("""
+                    SELECT name FROM $waits w WHERE seq = ? AND kind = 'signal' AND (state = 'doubted'
+                        OR (state = 'unreadable' AND (SELECT state FROM $outcomes WHERE seq = w.seq) = 'FAILED'))
+                    ORDER BY name LIMIT ?
+                    """, seq, DETAILS_MAX).forEach(name -> events.add(Event.signal(name)));
+            return List.copyOf(events);
+        });
+    }
+
+    /// Returns empty if the call is unknown.
+    public Optional<CheckedBytes> arguments(long seq) {
+        return database.read(sql -> sql.first(
+                "SELECT arguments FROM $calls WHERE seq = ?", row -> CheckedBytes.stored(row.getBytes(1)), seq));
     }
 
     /// The call that holds an ordered key.

@@ -45,11 +45,11 @@ final class ReplicaIdentity {
         }
         return sql.texts("""
                 SELECT relname FROM pg_catalog.pg_class
-                WHERE relname IN ('$meta', '$notices', '$pokes', '$starts') AND relreplident = 'd'
-                    AND pg_table_is_visible(oid) AND pg_has_role(relowner, 'USAGE')""");
+                WHERE oid IN (to_regclass('$meta'), to_regclass('$notices'), to_regclass('$pokes'), to_regclass('$starts'))
+                    AND relreplident = 'd' AND pg_has_role(relowner, 'USAGE')""");
     }
 
     private static int add(Sql sql, String table) throws SQLException {
-        return sql.update("ALTER TABLE " + table + " REPLICA IDENTITY FULL");
+        return sql.update("ALTER TABLE " + table.replace("hypha_durable_", "$") + " REPLICA IDENTITY FULL");
     }
 }

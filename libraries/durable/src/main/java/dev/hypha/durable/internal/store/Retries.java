@@ -37,33 +37,38 @@ public final class Retries {
     /// A blocked call is tried at once.
     public void retry(long seq, String id, boolean force) {
         var _ = database.transaction(sql -> {
-            if (LiveRow.lock(sql, seq).filter(LiveRow::isBlocked).isPresent()) {
-                return Parking.wake(sql, seq);
-            }
-            if (Orders.lockEnded(sql, seq, id, "retried").equals(Optional.of(CallState.SUCCEEDED.name()))) {
-                throw Errors.wrongState(
-                        "'" + id + "' has succeeded, and cannot be retried; delete it, and submit it again");
-            }
-            Optional<String> schedule = Names.scheduleOf(id);
-            if (schedule.isPresent()) {
-                Schedules.resume(sql, schedule.get(), seq);
-            }
-            for (long parent : sql.longs("SELECT parent FROM $calls WHERE seq = ? AND parent IS NOT NULL", seq)) {
-                refuseUnless(force, id, compensationsOf(sql, parent));
-                refuseUnless(force, id, actsAfter(sql, parent, seq));
-            }
-            Queue<Long> calls = new ArrayDeque<>(List.of(seq));
-            while (!calls.isEmpty()) {
-                long next = calls.remove();
-                calls.addAll(stepsToFollow(sql, next, id, force));
-                if (force) {
-                    Answers.forgetEscaped(sql, next);
-                }
-                History.leaveFailedBranch(sql, next);
-                revive(sql, next, id);
-            }
+            retry(sql, seq, id, force);
             return true;
         });
+    }
+
+    static void retry(Sql sql, long seq, String id, boolean force) throws SQLException {
+        if (LiveRow.lock(sql, seq).filter(LiveRow::isBlocked).isPresent()) {
+            var _ = Parking.wake(sql, seq);
+            return;
+        }
+        if (Orders.lockEnded(sql, seq, id, "retried").equals(Optional.of(CallState.SUCCEEDED.name()))) {
+            throw Errors.wrongState(
+                    "'" + id + "' has succeeded, and cannot be retried; delete it, and submit it again");
+        }
+        Optional<String> schedule = Names.scheduleOf(id);
+        if (schedule.isPresent()) {
+            Schedules.resume(sql, schedule.get(), seq);
+        }
+        for (long parent : sql.longs("SELECT parent FROM $calls WHERE seq = ? AND parent IS NOT NULL", seq)) {
+            refuseUnless(force, id, compensationsOf(sql, parent));
+            refuseUnless(force, id, actsAfter(sql, parent, seq));
+        }
+        Queue<Long> calls = new ArrayDeque<>(List.of(seq));
+        while (!calls.isEmpty()) {
+            long next = calls.remove();
+            calls.addAll(stepsToFollow(sql, next, id, force));
+            if (force) {
+                Answers.forgetEscaped(sql, next);
+            }
+            History.leaveFailedBranch(sql, next);
+            revive(sql, next, id);
+        }
     }
 
     private static void refuseUnless(boolean force, String id, Optional<String> acts) {

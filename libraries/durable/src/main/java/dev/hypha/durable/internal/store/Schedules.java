@@ -9,6 +9,7 @@ import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.NewCall;
+import dev.hypha.durable.internal.data.OptionNote;
 import dev.hypha.durable.internal.data.Origin;
 import dev.hypha.durable.internal.data.Ownership;
 import java.sql.ResultSet;
@@ -31,6 +32,11 @@ public final class Schedules {
 
     /// A schedule with what decides who may see it.
     public record Listed(DurableOperator.Schedule schedule, Ownership ownership) {}
+
+    /// Who has declared a schedule.
+    ///
+    /// @param application empty if no application with a name has declared it, or an earlier release has
+    public record Declaration(String name, String function, Optional<String> application) {}
 
     /// Statements for a schedule that is locked.
     interface Change<T> {
@@ -61,6 +67,7 @@ public final class Schedules {
     /// Stores a schedule. It keeps its pause, and with the same times its next occurrence, also one that it has missed.
     public void define(String name, Cron cron, EncodedCall call, List<String> callers) {
         var _ = database.run(Database.Mode.TRANSACTION, true, sql -> {
+            Schema.check(sql, storeId, database.name()); // emptied tables have no clock
             sql.update(
                     """
                 INSERT INTO $schedules (name, expression, zone, function_name, definition, callers, due)
@@ -126,15 +133,29 @@ public final class Schedules {
     }
 
     private static Ownership readOwnership(ResultSet row) throws SQLException {
-        String options;
+        return new Ownership(
+                row.getString("function_name"),
+                Optional.empty(),
+                CallOwner.read(row.getString("callers"), readOptions(row)));
+    }
+
+    private static String readOptions(ResultSet row) throws SQLException {
         try {
-            options = Objects.requireNonNullElse(
+            return Objects.requireNonNullElse(
                     Json.read(row.getString("definition"), EncodedCall.class).options(), "");
         } catch (RuntimeException e) {
-            options = ""; // it is damaged, and must still be listed and removed
+            return ""; // it is damaged, and must still be listed and removed
         }
-        return new Ownership(
-                row.getString("function_name"), Optional.empty(), CallOwner.read(row.getString("callers"), options));
+    }
+
+    /// Who has declared each schedule.
+    public List<Declaration> declarations() {
+        return database.read(sql -> sql.query(
+                "SELECT name, function_name, definition FROM $schedules ORDER BY name",
+                row -> new Declaration(
+                        row.getString("name"),
+                        row.getString("function_name"),
+                        OptionNote.APPLICATION.in(readOptions(row)))));
     }
 
     /// Gives a schedule and its runs that have not started another owner. Returns false if the name is unknown.

@@ -84,11 +84,16 @@ public final class Schema {
     static String prepare(Database database) {
         Header header = database.read(Schema::headerIfAny)
                 .filter(found -> found.version() >= VERSION)
-                .orElseGet(() -> database.run(Database.Mode.TRANSACTION, true, Schema::migrate));
+                .orElseGet(() -> migrate(database, UUID.randomUUID().toString()));
         checkVersion(header, database.name());
         ReplicaIdentity.addToExistingTables(database);
         InboxIndexes.addToExistingTables(database);
         return header.storeId();
+    }
+
+    /// Makes a new store with a known id if the tables are gone or all empty, and returns whether it has that id now.
+    static boolean renew(Database database, String storeId) {
+        return migrate(database, storeId).storeId().equals(storeId);
     }
 
     /// Returns the id of the store, or empty if there are no tables. It only reads.
@@ -99,15 +104,35 @@ public final class Schema {
     }
 
     private static Optional<Header> headerIfAny(Sql sql) throws SQLException {
-        return sql.dialect().hasTables(sql) ? Optional.of(header(sql)) : Optional.empty();
+        return sql.dialect().hasTables(sql) && !isEmptied(sql) ? Optional.of(header(sql)) : Optional.empty();
     }
 
-    private static Header migrate(Sql sql) throws SQLException {
+    /// Tests empty all tables of their database between two cases.
+    private static boolean isEmptied(Sql sql) throws SQLException {
+        for (String table : List.of("$meta", "$calls", "$queue", "$outcomes", "$waits", "$schedules")) {
+            if (sql.exists("SELECT 1 FROM " + table + " LIMIT 1")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Header migrate(Database database, String idIfNew) {
+        return database.run(Database.Mode.TRANSACTION, true, sql -> migrate(sql, idIfNew));
+    }
+
+    private static Header migrate(Sql sql, String idIfNew) throws SQLException {
         sql.dialect().excludeOthers(sql);
         Optional<Header> found = headerIfAny(sql);
+        if (found.isEmpty() && sql.dialect().hasTables(sql)) {
+            sql.dialect().refill(sql);
+            sql.update("INSERT INTO $meta VALUES ({version}, ?, 0)", idIfNew);
+            return header(sql);
+        }
         if (found.isPresent() && (found.get().version() < 1 || found.get().version() >= VERSION)) {
             return found.get();
         }
+        sql.dialect().createSchema(sql);
         for (String script : SCRIPTS.subList(found.map(Header::version).orElse(0), VERSION)) {
             for (String statement : script.split(";", -1)) {
                 sql.update(statement);
@@ -116,7 +141,7 @@ public final class Schema {
         if (found.isEmpty()) {
             ReplicaIdentity.addToNewTables(sql);
             InboxIndexes.addToNewTables(sql);
-            sql.update("INSERT INTO $meta VALUES (0, ?, 0)", UUID.randomUUID().toString());
+            sql.update("INSERT INTO $meta VALUES (0, ?, 0)", idIfNew);
         }
         sql.update("UPDATE $meta SET version = {version}");
         return header(sql);
@@ -125,7 +150,9 @@ public final class Schema {
     private static Header header(Sql sql) throws SQLException {
         List<Header> rows =
                 sql.query("SELECT version, store_id FROM $meta", row -> new Header(row.getInt(1), row.getString(2)));
-        if (rows.size() != 1) {
+        if (rows.isEmpty()) {
+            throw Errors.withoutHeader();
+        } else if (rows.size() != 1) {
             throw Errors.damaged("the table hypha_durable_meta has " + rows.size() + " rows instead of one");
         }
         return rows.getFirst();
@@ -145,8 +172,8 @@ public final class Schema {
     static void checkRights(Sql sql) throws SQLException {
         if (sql.dialect() instanceof PostgresDialect) {
             List<String> lacking = sql.texts("""
-                    SELECT 'USAGE on the sequence $tokens' WHERE NOT has_sequence_privilege('$tokens', 'USAGE, UPDATE')
-                    UNION ALL SELECT verb || ' on ' || name
+                    SELECT 'USAGE on the sequence ' || '$tokens'::regclass WHERE NOT has_sequence_privilege('$tokens', 'USAGE, UPDATE')
+                    UNION ALL SELECT verb || ' on ' || name::regclass
                     FROM (VALUES ('UPDATE', '$queue'), ('DELETE', '$queue'), ('INSERT', '$outcomes')) needs (verb, name)
                     WHERE NOT has_table_privilege(name, verb)
                     """);

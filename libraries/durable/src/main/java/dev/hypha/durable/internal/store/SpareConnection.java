@@ -46,9 +46,11 @@ public final class SpareConnection {
     /// The pool behind a data source, if it is of the kind that tells its size.
     public static Optional<HikariDataSource> poolOf(DataSource source) {
         try {
-            return source.isWrapperFor(HikariDataSource.class)
-                    ? Optional.of(source.unwrap(HikariDataSource.class))
-                    : Optional.empty();
+            return OwnThread.use(
+                    source,
+                    it -> it.isWrapperFor(HikariDataSource.class)
+                            ? Optional.of(it.unwrap(HikariDataSource.class))
+                            : Optional.<HikariDataSource>empty());
         } catch (SQLException | RuntimeException e) {
             return Optional.empty();
         }
@@ -85,7 +87,7 @@ public final class SpareConnection {
                 release();
             }
             if (kept == null) {
-                kept = source.getConnection();
+                kept = OwnThread.connectionOf(source);
             }
             return use.of(kept);
         } catch (SQLException e) {

@@ -39,6 +39,11 @@ final class SqlErrors {
         return state(e).equals("25006") || sqliteCode(e) == SQLITE_READONLY;
     }
 
+    static boolean isOfMissingTable(SQLException e) {
+        return state(e).equals(Errors.MISSING_TABLE_STATE)
+                || String.valueOf(e.getMessage()).contains("no such table");
+    }
+
     static boolean isBusy(SQLException e) {
         return sqliteCode(e) == SQLITE_BUSY;
     }
@@ -57,6 +62,8 @@ final class SqlErrors {
             remedy = "is full; make room there";
         } else if (state(e).equals("55000") && said.contains("hypha_durable_")) {
             remedy = "publishes a table without a key; let its owner run ALTER TABLE ... REPLICA IDENTITY FULL";
+        } else if (isOfMissingTable(e)) {
+            remedy = "has lost tables of durable calls; keep them from tools that clean it, as with durable.schema";
         } else if (isConflict(e)) {
             remedy =
                     "has rolled the transaction back, because it conflicts with another; run the whole transaction again";
@@ -78,7 +85,7 @@ final class SqlErrors {
             remedy = "cannot be used; see that it runs and can be reached";
         }
         DurableException failure = Errors.unavailable(database + " " + remedy + " (" + said + ")");
-        failure.initCause(new SQLException(said, e.getSQLState()));
+        failure.initCause(new SQLException(said, isOfMissingTable(e) ? Errors.MISSING_TABLE_STATE : e.getSQLState()));
         return failure;
     }
 

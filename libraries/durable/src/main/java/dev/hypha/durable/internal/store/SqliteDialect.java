@@ -15,24 +15,26 @@ final class SqliteDialect extends Dialect {
     static final SqliteDialect INSTANCE = new SqliteDialect();
 
     private SqliteDialect() {
-        super(Map.ofEntries(
-                Map.entry("clock", "CAST(round((julianday('now') - 2440587.5) * 86400000) AS integer)"),
-                Map.entry("in", "IN (SELECT value FROM json_each(?))"),
-                Map.entry("texts", "json_each(?) AS given"),
-                Map.entry("among", "IN ("),
-                Map.entry("end", ")"),
-                Map.entry("position", "instr"),
-                Map.entry("newline", "char(10)"),
-                Map.entry("lock", ""),
-                Map.entry("skip", ""),
-                Map.entry("share", ""),
-                Map.entry("next token", "(SELECT COALESCE(max(last), 0) + 1 FROM $tokens)"),
-                Map.entry("serial", "integer PRIMARY KEY AUTOINCREMENT"),
-                Map.entry("number", "integer"),
-                Map.entry("name", "text"),
-                Map.entry("bytes", "blob"),
-                Map.entry("tokens", "CREATE TABLE $tokens AS SELECT 0 AS last"),
-                Map.entry("busy", "")));
+        super(
+                "",
+                Map.ofEntries(
+                        Map.entry("clock", "CAST(round((julianday('now') - 2440587.5) * 86400000) AS integer)"),
+                        Map.entry("in", "IN (SELECT value FROM json_each(?))"),
+                        Map.entry("texts", "json_each(?) AS given"),
+                        Map.entry("among", "IN ("),
+                        Map.entry("end", ")"),
+                        Map.entry("position", "instr"),
+                        Map.entry("newline", "char(10)"),
+                        Map.entry("lock", ""),
+                        Map.entry("skip", ""),
+                        Map.entry("share", ""),
+                        Map.entry("next token", "(SELECT COALESCE(max(last), 0) + 1 FROM $tokens)"),
+                        Map.entry("serial", "integer PRIMARY KEY AUTOINCREMENT"),
+                        Map.entry("number", "integer"),
+                        Map.entry("name", "text"),
+                        Map.entry("bytes", "blob"),
+                        Map.entry("tokens", "CREATE TABLE $tokens AS SELECT 0 AS last"),
+                        Map.entry("busy", "")));
     }
 
     @Override
@@ -48,6 +50,11 @@ final class SqliteDialect extends Dialect {
     @Override
     List<String> indexesOfWaits(Sql sql) throws SQLException {
         return sql.texts("SELECT name FROM sqlite_master WHERE type = 'index' AND tbl_name = '$waits'");
+    }
+
+    @Override
+    void refill(Sql sql) throws SQLException {
+        sql.update("INSERT INTO $tokens SELECT 0 WHERE NOT EXISTS (SELECT 1 FROM $tokens)");
     }
 
     @Override

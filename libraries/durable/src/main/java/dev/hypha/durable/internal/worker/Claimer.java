@@ -32,6 +32,7 @@ final class Claimer {
     private final Runs runs;
     private final LeaseKeeper leases;
     private final Recorder recorder;
+    private final ClaimSwitch claimSwitch;
     private final Map<Long, FunctionDescriptor<?, ?>> runnable = new HashMap<>();
     private final Map<Long, Optional<Queue>> queues = new HashMap<>();
 
@@ -119,13 +120,17 @@ final class Claimer {
         this.runs = runs;
         this.leases = leases;
         this.recorder = recorder;
+        this.claimSwitch = ClaimSwitch.of(context.host());
         context.host().runnable().forEach(each -> runnable.put(each.id(), each));
     }
 
     /// May be called by any thread.
     boolean hasRoomFor(long function) {
         @Nullable FunctionDescriptor<?, ?> known = runnable.get(function);
-        return known != null && context.host().room(known, known.callOptions().placement()) > 0;
+        return known != null
+                && claimSwitch.claimsAll()
+                && !context.host().holdsCalls()
+                && context.host().room(known, known.callOptions().placement()) > 0;
     }
 
     /// Learns from the runs that have ended whether the node starts what is claimed.
@@ -210,10 +215,23 @@ final class Claimer {
     }
 
     Result claim(DurableStore store, long lease) {
-        reserveSuspect(store, lease);
-        if (reservation != null) {
-            return claimAlone(store, reservation);
+        if (!claimSwitch.claimsAll()) {
+            reservation = null; // the next reconciliation frees it in the store
+            return due.isEmpty() ? Result.DONE : claimOwn(store, lease);
+        } else if (context.host().holdsCalls()) {
+            return due.isEmpty() ? Result.DONE : Result.NO_ROOM;
         }
+        reserveSuspect(store, lease);
+        return reservation != null ? claimAlone(store, reservation) : claimDue(store, lease, Optional.empty());
+    }
+
+    private Result claimOwn(DurableStore store, long lease) {
+        long[] own = claimSwitch.ownCalls(store);
+        return own.length == 0 ? Result.DONE : claimDue(store, lease, Optional.of(own));
+    }
+
+    /// @param among the only calls that may start, unless all may
+    private Result claimDue(DurableStore store, long lease, Optional<long[]> among) {
         List<Source> order = new ArrayList<>();
         for (long queue : List.copyOf(due)) {
             sourceOf(store, queue).filter(it -> !isPaused(it)).ifPresentOrElse(order::add, () -> due.remove(queue));
@@ -231,7 +249,7 @@ final class Claimer {
             runs.returnSlots(free - wanted);
             if (wanted == 0) {
                 result = Result.NO_ROOM;
-            } else if (claimFrom(store, lease, source, wanted) < wanted) {
+            } else if (claimFrom(store, lease, source, wanted, among) < wanted) {
                 due.remove(source.queue.number);
             } else { // the next turn chooses again, before a queue of a lower priority takes a slot
                 return wanted < free ? Result.MORE : Result.DONE;
@@ -241,23 +259,21 @@ final class Claimer {
     }
 
     /// @param slots those that are taken for the calls
-    private int claimFrom(DurableStore store, long lease, Source source, int slots) {
-
+    private int claimFrom(DurableStore store, long lease, Source source, int slots, Optional<long[]> among) {
         if (!(source.code.function instanceof ProcessFunction
                 && source.queue.keepsProcessTurn(runs.running() + slots, System.nanoTime()))) {
             source.queue.lastTurn = ++turns;
         }
         int started = 0;
         try {
-            for (Claim claim : store.claims()
-                    .claim(
-                            as(lease, source),
-                            source.queue.number,
-                            dueSince.getOrDefault(source.queue.number, 0L),
-                            slots)) {
-                Run run = new Run(runs, source.queue.number, claim, source.code, 1);
+            long queue = source.queue.number;
+            List<Claim> claims = among.isPresent()
+                    ? store.claims().claimAmong(as(lease, source), queue, among.get(), slots)
+                    : store.claims().claim(as(lease, source), queue, dueSince.getOrDefault(queue, 0L), slots);
+            for (Claim claim : claims) {
+                Run run = new Run(runs, queue, claim, source.code, 1);
                 started++;
-                start(run, lease, source);
+                start(run, lease, source, among.isPresent());
             }
             return started;
         } finally {
@@ -278,7 +294,7 @@ final class Claimer {
                 Run run = new Run(runs, reserved.source().queue.number, claim, reserved.source().code, unused);
                 unused = 0;
                 suspect = run;
-                start(run, reserved.lease(), reserved.source());
+                start(run, reserved.lease(), reserved.source(), false);
                 return Result.DONE;
             }
             store.claims().unreserve(reserved.lease(), reserved.seq());
@@ -289,10 +305,11 @@ final class Claimer {
     }
 
     /// The run is in the table before the lease is checked, so a lapse either stops it or prevents its start.
-    /// The placement is checked again, because a slow claim may bring calls that were submitted after a cordon.
-    private void start(Run run, long lease, Source source) {
+    /// Placement and switch are checked again, because a slow claim may bring calls that were submitted later.
+    private void start(Run run, long lease, Source source, boolean isOwn) {
         runs.add(run);
         run.start(() -> leases.current().equals(OptionalLong.of(lease))
+                && (isOwn || claimSwitch.claimsAll())
                 && context.host().admits(source.queue.placement));
     }
 

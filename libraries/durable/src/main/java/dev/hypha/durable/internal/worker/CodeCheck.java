@@ -85,9 +85,10 @@ final class CodeCheck {
         return Optional.of(mismatch.reason()).filter(_ -> blocks);
     }
 
-    /// The code may have changed with the release, before the history got its stamp.
+    /// The code may have changed with the release, before the history got its stamp. Static fields may have other
+    /// values at any time.
     private boolean hasChanged(Mismatch mismatch) {
-        return (isInherited() && mismatch.showsOtherCode())
+        return (isInherited() ? mismatch.showsOtherCode() : hashes().readsStatics())
                 || stored.filter(it -> it.isOf(hashes())).isEmpty();
     }
 }

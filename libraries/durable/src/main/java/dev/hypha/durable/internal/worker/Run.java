@@ -3,6 +3,7 @@ package dev.hypha.durable.internal.worker;
 import dev.hypha.Call;
 import dev.hypha.Outcome;
 import dev.hypha.TaskContext;
+import dev.hypha.core.internal.bridge.CallerContext;
 import dev.hypha.core.internal.bridge.InterruptibleCall;
 import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.durable.internal.data.CheckedBytes;
@@ -18,6 +19,7 @@ import dev.hypha.security.Identity;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +49,7 @@ public final class Run implements StoredRun {
 
     // Guarded by this.
     private boolean over;
+
     private Optional<String> notedWait = Optional.empty();
     private Optional<CheckedBytes> newCheckpoint = Optional.empty();
     private @Nullable Parent parent;
@@ -186,6 +189,11 @@ public final class Run implements StoredRun {
     }
 
     @Override
+    public CallerContext callerContext() {
+        return Objects.requireNonNull(decoded).context();
+    }
+
+    @Override
     public Optional<Identity> submitter() {
         return callers().isEmpty() ? claim.ownership().owner().worker().map(Identity::new) : Optional.empty();
     }
@@ -306,7 +314,16 @@ public final class Run implements StoredRun {
 
     /// Whether the function's outcome will not count.
     public boolean isHandedBack() {
-        return stop == Stop.HAND_BACK || stop == Stop.SUSPEND || stop == Stop.PARK;
+        return stop == Stop.HAND_BACK || isUnwound();
+    }
+
+    @Override
+    public synchronized boolean isSuspended() {
+        return isUnwound() && !(decided.orElse(null) instanceof Report.Failed);
+    }
+
+    private boolean isUnwound() {
+        return stop == Stop.SUSPEND || stop == Stop.PARK;
     }
 
     /// Keeps a function that has swallowed its interrupt from taking further steps, such as to undo its work.
@@ -315,7 +332,7 @@ public final class Run implements StoredRun {
             return;
         }
         parent().swallowedStops().count();
-        if (stop == Stop.SUSPEND || stop == Stop.PARK) {
+        if (isUnwound()) {
             throw new Suspension(claim.id());
         }
         // The exception stands for the interrupt, which would also hit the function's cleanup.
@@ -335,6 +352,16 @@ public final class Run implements StoredRun {
         } finally {
             progress.ifPresent(ProgressWatch::resume);
         }
+    }
+
+    @Override
+    public Optional<String> waitsFor() {
+        return waits.reason();
+    }
+
+    @Override
+    public Duration waited() {
+        return waits.waited();
     }
 
     /// Does work of Hypha's own, whose time does not count against the progress timeout.
@@ -431,6 +458,7 @@ public final class Run implements StoredRun {
                 return;
             }
             runs.ended(this, report);
+
             over = true;
         }
         waits.close();

@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.data.Wake;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,11 @@ final class RunWaits {
     private final List<String> reasons = new ArrayList<>(0);
     private int slots;
     private long notices;
+
+    /// Of the waits that are over. Those of several threads count once.
+    private long waitedNanos;
+
+    private long waitsSinceNanos;
     private boolean isClosed;
 
     RunWaits(Runs runs, Run run, int slots) {
@@ -49,6 +55,9 @@ final class RunWaits {
     private void begin(String reason) {
         int freed;
         synchronized (this) {
+            if (reasons.isEmpty()) {
+                waitsSinceNanos = System.nanoTime();
+            }
             reasons.add(reason);
             freed = slots;
             slots = 0;
@@ -71,6 +80,9 @@ final class RunWaits {
         } finally {
             synchronized (this) {
                 reasons.remove(reason);
+                if (reasons.isEmpty()) {
+                    waitedNanos += System.nanoTime() - waitsSinceNanos;
+                }
                 if (taken && !isClosed && slots == 0 && reasons.isEmpty()) { // else another thread still waits
                     slots = 1;
                     taken = false;
@@ -94,6 +106,15 @@ final class RunWaits {
     /// `within` begins anew after a restart. So a call that has one runs again at once, and not when its wait ends.
     Optional<String> afterRestart() {
         return current().map(wait -> StoredOptions.runLimit(run.call()).isPresent() ? Wake.reasonIn(wait) : wait);
+    }
+
+    /// The first of the waits, for people.
+    synchronized Optional<String> reason() {
+        return reasons.stream().findFirst().map(Wake::reasonIn);
+    }
+
+    synchronized Duration waited() {
+        return Duration.ofNanos(waitedNanos + (reasons.isEmpty() ? 0 : System.nanoTime() - waitsSinceNanos));
     }
 
     synchronized boolean isEmpty() {
