@@ -19,6 +19,13 @@ public final class Input<T> extends EventStream<T> {
         return this;
     }
 
+    /// Like [#brokenTo], and keeps the key and the headers of a record. An input takes only one of the two.
+    public Input<T> brokenRecordsTo(Outputs.Output<BrokenRecord> output) {
+        rules.keepBrokenRecords();
+        new EventStream<>(plan, plan.aside("broken", step), DataType.of(BrokenRecord.class)).to(output);
+        return this;
+    }
+
     /// Sets after how long a silent partition no longer holds event time back; 30 s by default. Its later events
     /// still count if their windows are open.
     public Input<T> leftOutAfter(Duration silence) {

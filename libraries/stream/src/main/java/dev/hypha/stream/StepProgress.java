@@ -8,7 +8,7 @@ import java.util.Optional;
 /// loss count once.
 ///
 /// @param index the position of the step
-/// @param kind what it does, such as `input`, `filter`, `count`, `late` or `output`
+/// @param kind what it does, such as `"input"`, `"filter"`, `"count"`, `"late"` or `"output"`
 /// @param name the name of its input, output or state; empty if it has none
 /// @param inputs the positions of the steps that it reads
 /// @param in the number of events that it has received

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// Runs a program on threads of this process.
 ///
@@ -185,5 +186,29 @@ public final class StreamJob {
         Job job = job();
         new Resumption(job).preview().refuseMisfits();
         return new RunningStream(job, workers);
+    }
+
+    /// Starts the job here unless another process with the same store of checkpoints runs it, and takes it over when
+    /// that one ends. It keeps the JVM alive until it is closed. Do not change this object afterwards.
+    ///
+    /// @throws StreamException if it has mistakes, or no checkpoints
+    public StandbyStream startOnOneReplica() {
+        return startOnOneReplica(() -> true);
+    }
+
+    /// Like [#startOnOneReplica()], but this process takes part only from when a condition holds.
+    public StandbyStream startOnOneReplica(BooleanSupplier isReady) {
+        var _ = job();
+        return new StandbyStream(
+                name,
+                store.orElseThrow(() ->
+                        Plan.mistake("replicas agree by the store of checkpoints; call exactlyOnce or atLeastOnce")),
+                isReady,
+                this::start);
+    }
+
+    /// The name of the job.
+    public String name() {
+        return name;
     }
 }

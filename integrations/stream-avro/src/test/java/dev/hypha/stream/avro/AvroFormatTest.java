@@ -320,4 +320,19 @@ class AvroFormatTest {
                     "neither an id nor a GUID");
         }
     }
+
+    record Stamps(long at, Optional<Integer> day, Instant seen) {}
+
+    @Test
+    void aNumberInTheEventGetsTheNumberOfALogicalType() throws IOException {
+        KafkaFormat format = AvroFormat.of(new Schema.Parser().parse("""
+                {'type':'record','name':'Row','fields':[
+                {'name':'at','type':{'type':'long','logicalType':'timestamp-micros'}},
+                {'name':'day','type':['null',{'type':'int','logicalType':'date'}]},
+                {'name':'seen','type':{'type':'long','logicalType':'timestamp-millis'}}]}""".replace('\'', '"')));
+
+        assertEquals(
+                new Stamps(2, Optional.of(3), Instant.ofEpochMilli(5)),
+                reader(format, Stamps.class).read(hex("04 0206 0a")));
+    }
 }

@@ -32,6 +32,7 @@ final class BufferedPartition<T> implements Source.Partition<T> {
 
     final TopicPartition key;
     private final RecordDecoder<T> decoder;
+    private final BufferBudget budget;
     private final Supplier<Optional<String>> obstacle;
     private final Queue<Batch> batches = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytes = new AtomicLong();
@@ -45,15 +46,26 @@ final class BufferedPartition<T> implements Source.Partition<T> {
     /// Why the next record cannot be decoded now.
     private volatile Optional<String> undecodable = Optional.empty();
 
+    /// Whether the worker has asked twice for its records, and has taken those of no other partition in between. It
+    /// may need them before it can go on with the others, to keep their event times together.
+    private volatile boolean isAwaited;
+
     // These belong to the fetcher.
     private long fetched;
     private long retryAt;
 
     // These belong to the worker.
     private long next;
+    private long takenAtLastRead = -1;
     private Optional<String> reason = Optional.empty();
 
-    BufferedPartition(TopicPartition key, long offset, RecordDecoder<T> decoder, Supplier<Optional<String>> obstacle) {
+    BufferedPartition(
+            TopicPartition key,
+            long offset,
+            RecordDecoder<T> decoder,
+            BufferBudget budget,
+            Supplier<Optional<String>> obstacle) {
+        this.budget = budget;
         this.key = key;
         this.fetched = offset;
         this.next = offset;
@@ -61,13 +73,19 @@ final class BufferedPartition<T> implements Source.Partition<T> {
         this.obstacle = obstacle;
     }
 
-    /// Adds records, up to the first that cannot be decoded now. [#fetched] then is the offset of that one.
+    /// Adds records, up to the first that cannot be decoded now or has no room. [#fetched] then is the offset of that
+    /// one.
     void add(List<ConsumerRecord<byte[], byte[]>> records, long after) {
         List<Object> decoded = new ArrayList<>(records.size());
         Optional<String> failure = Optional.empty();
         long size = BYTES_OF_A_RECORD;
         long reached = after;
+        long room = budget.isSpent() ? Math.max(budget.share(), BYTES_OF_A_RECORD) : Long.MAX_VALUE;
         for (ConsumerRecord<byte[], byte[]> record : records) {
+            if (size > room) {
+                reached = record.offset();
+                break;
+            }
             try {
                 decoder.decode(record, decoded);
             } catch (IOException e) {
@@ -82,6 +100,7 @@ final class BufferedPartition<T> implements Source.Partition<T> {
             size += BYTES_OF_A_RECORD + record.serializedKeySize() + record.serializedValueSize();
         }
         bytes.addAndGet(size);
+        budget.add(size);
         batches.add(new Batch(decoded, reached, size));
         fetched = reached;
         undecodable = failure;
@@ -96,7 +115,9 @@ final class BufferedPartition<T> implements Source.Partition<T> {
     }
 
     boolean needsPause() {
-        return bytes.get() >= BYTES_MAX || (undecodable.isPresent() && System.nanoTime() - retryAt < 0);
+        return bytes.get() >= BYTES_MAX
+                || (budget.isSpent() && !(isAwaited && batches.isEmpty()))
+                || (undecodable.isPresent() && System.nanoTime() - retryAt < 0);
     }
 
     long fetched() {
@@ -124,7 +145,10 @@ final class BufferedPartition<T> implements Source.Partition<T> {
             RecordDecoder.emit(batch.records, out);
             next = batch.next;
             bytes.addAndGet(-batch.bytes);
+            budget.take(batch.bytes);
         }
+        isAwaited = batch == null && takenAtLastRead == budget.batchesTaken();
+        takenAtLastRead = batch == null ? budget.batchesTaken() : -1;
         Supply supply = supply();
         if (batch == null && supply == Supply.MORE) {
             LockSupport.parkNanos(YIELD_NANOS); // the worker asks again at once, and would slow the fetcher down

@@ -23,6 +23,9 @@ final class ClientThread {
     private volatile String trouble = "";
     private volatile @Nullable Throwable failure;
 
+    /// Whether the last client was refused. Only the thread uses it.
+    private boolean wasRefused;
+
     ClientThread(Topic topic) {
         this.topic = topic;
     }
@@ -41,11 +44,18 @@ final class ClientThread {
     }
 
     private void attempt(Work work) throws InterruptedException {
+        long startedNanos = System.nanoTime();
         try {
             work.run(this);
         } catch (IOException | KafkaException e) {
-            String reason =
-                    String.valueOf((e instanceof IOException ? e : KafkaFailures.passing(topic, e)).getMessage());
+            IOException failed = e instanceof IOException known ? known : KafkaFailures.passing(topic, e);
+            if (failed instanceof RefusedClientException refused
+                    && wasRefused
+                    && RefusedClientException.isNew(startedNanos)) {
+                throw refused.fatal();
+            }
+            wasRefused = failed instanceof RefusedClientException;
+            String reason = String.valueOf(failed.getMessage());
             if (!isStopped && !reason.equals(trouble)) {
                 LOG.warn("a source waits, because {}", reason);
             }

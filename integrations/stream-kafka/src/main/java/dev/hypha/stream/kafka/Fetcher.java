@@ -4,7 +4,9 @@ import dev.hypha.stream.StreamException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -15,24 +17,37 @@ import org.slf4j.LoggerFactory;
 /// Fills the buffers of a worker's partitions from one consumer, and pauses the partitions whose buffer is full.
 ///
 /// @param partitions grows when partitions are found
-record Fetcher(KafkaSource<?> source, Collection<? extends BufferedPartition<?>> partitions)
+record Fetcher(KafkaSource<?> source, Collection<? extends BufferedPartition<?>> partitions, BufferBudget budget)
         implements ClientThread.Work {
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
     private static final Duration POLL = Duration.ofMillis(20);
+    private static final int FETCH_BYTES_MIN = 64 << 10;
 
     @Override
     public void run(ClientThread thread) throws InterruptedException {
-        try (KafkaConsumer<byte[], byte[]> consumer = source.topic.cluster().consumer()) {
+        while (partitions.isEmpty()) {
+            Thread.sleep(POLL);
+            if (!thread.proceed()) {
+                return;
+            }
+        }
+        try (KafkaConsumer<byte[], byte[]> consumer = source.topic.cluster().consumer(fetchSizes())) {
             do {
                 List<BufferedPartition<?>> current = List.copyOf(partitions);
-                if (current.isEmpty()) {
-                    Thread.sleep(POLL);
-                } else {
-                    assign(consumer, current);
-                    fetch(consumer, current);
-                }
+                assign(consumer, current);
+                fetch(consumer, current);
             } while (thread.proceed());
         }
+    }
+
+    /// The consumer keeps the last answer for each paused partition.
+    private Map<String, String> fetchSizes() {
+        return Map.of(
+                "max.partition.fetch.bytes",
+                String.valueOf(
+                        Math.clamp(budget.share(), FETCH_BYTES_MIN, ConsumerConfig.DEFAULT_MAX_PARTITION_FETCH_BYTES)),
+                "fetch.max.bytes",
+                String.valueOf(Math.clamp(budget.limit(), FETCH_BYTES_MIN, ConsumerConfig.DEFAULT_FETCH_MAX_BYTES)));
     }
 
     private static void assign(KafkaConsumer<?, ?> consumer, List<BufferedPartition<?>> current) {

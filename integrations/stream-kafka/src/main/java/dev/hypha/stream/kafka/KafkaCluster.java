@@ -88,21 +88,32 @@ public final class KafkaCluster {
         }
     }
 
+    /// The value of a property that is no secret.
+    String plain(String name, String otherwise) {
+        return properties.getOrDefault(name, () -> otherwise).get().strip();
+    }
+
     Admin admin() {
         return client(AdminClientConfig.configNames(), Map.of(), Admin::create);
     }
 
     KafkaConsumer<byte[], byte[]> consumer() {
+        return consumer(Map.of());
+    }
+
+    KafkaConsumer<byte[], byte[]> consumer(Map<String, String> own) {
+        Map<String, String> defaults = new HashMap<>(own);
+        defaults.putAll(Map.of(
+                "isolation.level", "read_committed",
+                "auto.offset.reset", "none",
+                "enable.auto.commit", "false",
+                "allow.auto.create.topics", "false",
+                "receive.buffer.bytes", "-1", // the system's, which grows; Kafka's 64 KB take many more reads
+                "max.poll.records", String.valueOf(Columns.ROWS),
+                "fetch.max.wait.ms", "50")); // a resumed partition waits for the fetch of the idle ones
         return client(
                 ConsumerConfig.configNames(),
-                Map.of(
-                        "isolation.level", "read_committed",
-                        "auto.offset.reset", "none",
-                        "enable.auto.commit", "false",
-                        "allow.auto.create.topics", "false",
-                        "receive.buffer.bytes", "-1", // the system's, which grows; Kafka's 64 KB take many more reads
-                        "max.poll.records", String.valueOf(Columns.ROWS),
-                        "fetch.max.wait.ms", "50"), // a resumed partition waits for the fetch of the idle ones
+                defaults,
                 all -> new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 

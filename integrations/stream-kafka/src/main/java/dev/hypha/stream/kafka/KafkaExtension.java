@@ -7,6 +7,8 @@ import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.StreamExtension;
 import dev.hypha.text.Options;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +41,32 @@ public final class KafkaExtension implements StreamExtension {
         if (!group.isEmpty()) {
             source = group.equalsIgnoreCase("none") ? source.withoutGroup() : source.group(group);
         }
-        String start = options.text("start", "earliest");
-        if (start.equalsIgnoreCase("latest")) {
-            source = source.fromLatest();
-        } else if (!start.equalsIgnoreCase("earliest")) {
-            options.problem("start", "must be earliest or latest, was '" + start + "'");
-        }
+        source = startingAt(source, options);
         return options.flag("accept-loss", false) ? source.acceptLoss() : source;
+    }
+
+    private static KafkaSource<?> startingAt(KafkaSource<?> source, Options options) {
+        String start = options.text("start", "earliest");
+        String group = options.text("start-group", "");
+        if (!group.isEmpty()) {
+            if (options.value("start").isPresent()) {
+                options.problem("start-group", "and start exclude each other; remove one");
+            }
+            return source.fromGroup(group);
+        } else if (start.equalsIgnoreCase("earliest")) {
+            return source;
+        } else if (start.equalsIgnoreCase("latest")) {
+            return source.fromLatest();
+        }
+        try {
+            return source.from(OffsetDateTime.parse(start.replace(' ', 'T')).toInstant());
+        } catch (DateTimeException | ArithmeticException e) {
+            options.problem(
+                    "start",
+                    "must be earliest or latest, or a time with its zone such as 2026-03-01T12:00Z, was '" + start
+                            + "'");
+            return source;
+        }
     }
 
     private static Sink<?> sink(Options options) {

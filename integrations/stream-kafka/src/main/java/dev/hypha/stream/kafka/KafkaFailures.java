@@ -44,7 +44,11 @@ final class KafkaFailures {
         for (Throwable cause : causes) {
             Optional<String> remedy = remedy(cause);
             if (remedy.isPresent()) {
-                throw fatal(topic + " refuses the job: " + cause.getMessage() + "; " + remedy.get());
+                String refusal = topic + " refuses the job: " + cause.getMessage() + "; " + remedy.get();
+                if (cause instanceof AuthenticationException || cause instanceof AuthorizationException) {
+                    return new RefusedClientException(refusal);
+                }
+                throw fatal(refusal);
             }
         }
         String reason = switch (causes.getLast()) {
@@ -57,6 +61,16 @@ final class KafkaFailures {
         return new IOException(topic + reason, failure);
     }
 
+    /// Why the brokers or the client refuse a record, if the failure is one that a record can cause.
+    static Optional<String> ofRecord(Exception failure) {
+        return failure instanceof RecordTooLargeException
+                        || failure instanceof InvalidRecordException
+                        || failure instanceof InvalidTimestampException
+                ? remedy(failure)
+                        .map(remedy -> String.valueOf(failure.getMessage()).replaceFirst("\\.$", "") + "; " + remedy)
+                : Optional.empty();
+    }
+
     private static Optional<String> remedy(Throwable cause) {
         return switch (cause) {
             case AuthenticationException _ -> Optional.of("correct the credentials or the certificates");
@@ -65,11 +79,9 @@ final class KafkaFailures {
             case AuthorizationException _ ->
                 Optional.of(
                         "grant Describe and Read for a source's topic, Describe and Write for a sink's, and those three with DescribeConfigs for the markers'");
-            case RecordTooLargeException _, RecordBatchTooLargeException _ ->
-                Optional.of("raise the property max.request.size and the topic's max.message.bytes");
+            case RecordTooLargeException _, RecordBatchTooLargeException _ -> Optional.of(TopicLimits.FOR_SIZE);
             case InvalidRecordException _ -> Optional.of("give the sink a key if the topic is compacted");
-            case InvalidTimestampException _ ->
-                Optional.of("raise the topic's message.timestamp.before.max.ms or message.timestamp.after.max.ms");
+            case InvalidTimestampException _ -> Optional.of(TopicLimits.FOR_TIMESTAMP);
             case InvalidTopicException _, PolicyViolationException _ -> Optional.of("use another topic");
             case UnsupportedVersionException _ -> Optional.of("upgrade the brokers");
             case KafkaException _

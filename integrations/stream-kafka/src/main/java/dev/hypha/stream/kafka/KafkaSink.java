@@ -4,17 +4,22 @@ import dev.hypha.stream.DataType;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.TransactionalSink;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.KafkaException;
 
 /// A sink that writes a record for each result to an existing topic. A result is the value of its record, or a whole
-/// [KafkaRecord]. By default values are JSON, unless they are `String` or `byte[]`. Immutable.
+/// [KafkaRecord]. By default values are JSON, unless they are `String` or `byte[]`. A `BrokenRecord` is written as it
+/// was
+/// read. Immutable.
 ///
 /// With exactly once, consumers need `isolation.level=read_committed`. No transaction is open between publications.
 public final class KafkaSink<T> implements TransactionalSink<T> {
     static final String MARKERS = "hypha-stream-markers";
+
+    private static final String TIMEOUT = "transaction.timeout.ms";
+    private static final String TIMEOUT_MILLIS = "30000";
 
     private final Topic topic;
     private final Topic markers;
@@ -37,7 +42,8 @@ public final class KafkaSink<T> implements TransactionalSink<T> {
         return new KafkaSink<>(new Topic(cluster, topic), new Topic(cluster, MARKERS), Optional.empty(), Formats.PLAIN);
     }
 
-    /// Takes the key of each record from a field of the result: a text as it is, and any other value as JSON.
+    /// Takes the key of each record from a field of the result: a text as it is, and any other value as JSON. An
+    /// empty `Optional` gives no key.
     public KafkaSink<T> keyedBy(String field) {
         return new KafkaSink<>(topic, markers, Optional.of(new KeyField(field)), formats);
     }
@@ -66,28 +72,48 @@ public final class KafkaSink<T> implements TransactionalSink<T> {
 
     @Override
     public Sink.Writer<T> open(Sink.Context<T> context) throws IOException {
-        return writer(context, Map.of());
+        return opening(() -> writer(context, Map.of()));
     }
 
     @Override
     public TransactionalSink.Transactions<T> openTransactions(Sink.Context<T> context) throws IOException {
         String id = "hypha." + context.lane();
-        return LaneTransactions.open(
-                writer(context, Map.of("transactional.id", id, "transaction.timeout.ms", "30000")),
+        return opening(() -> LaneTransactions.open(
+                writer(context, Map.of("transactional.id", id, TIMEOUT, TIMEOUT_MILLIS)),
                 new Marker(markers, context.lane()),
-                id);
+                id));
     }
 
-    private TopicWriter<T> writer(Sink.Context<T> context, Map<String, String> properties) throws IOException {
-        RecordEncoder<T> encoder = RecordEncoder.of(topic.name(), context.type(), formats, key);
-        try (TopicAdmin admin = new TopicAdmin(topic)) {
-            admin.describe(); // a producer would create a topic whose name is mistyped
-            return new TopicWriter<>(topic, topic.cluster().producer(properties), encoder, new ConcurrentHashMap<>());
+    @Override
+    public Optional<Duration> transactionTimeout() {
+        return Optional.of(Duration.ofMillis(Long.parseLong(topic.cluster().plain(TIMEOUT, TIMEOUT_MILLIS))));
+    }
+
+    private TopicWriter<T> writer(Sink.Context<T> context, Map<String, String> properties)
+            throws IOException, InterruptedException {
+        return TopicWriter.open(topic, RecordEncoder.of(topic.name(), context.type(), formats, key), properties);
+    }
+
+    private interface Opening<W> {
+        W open() throws IOException, InterruptedException;
+    }
+
+    /// All its clients are new, so their refusal ends the job.
+    private <W> W opening(Opening<W> opening) throws IOException {
+        IOException failure;
+        try {
+            return opening.open();
+        } catch (IOException e) {
+            failure = e;
         } catch (KafkaException e) {
-            throw KafkaFailures.passing(topic, e);
+            failure = KafkaFailures.passing(topic, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the worker has stopped", e);
         }
+        if (failure instanceof RefusedClientException refused) {
+            throw refused.fatal();
+        }
+        throw failure;
     }
 }

@@ -3,6 +3,7 @@ package dev.hypha.stream.kafka;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.spi.Source;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -16,7 +17,7 @@ public final class KafkaSource<T> implements Source<T> {
     record Decoding(Formats formats, EventFormat fields, boolean skipsTombstones) {}
 
     final Topic topic;
-    final boolean startsAtLatest;
+    final StartOffsets start;
     final boolean acceptsLoss;
     final Decoding decoding;
 
@@ -25,12 +26,12 @@ public final class KafkaSource<T> implements Source<T> {
 
     private KafkaSource(
             Topic topic,
-            boolean startsAtLatest,
+            StartOffsets start,
             boolean acceptsLoss,
             Decoding decoding,
             Function<String, Optional<String>> group) {
         this.topic = topic;
-        this.startsAtLatest = startsAtLatest;
+        this.start = start;
         this.acceptsLoss = acceptsLoss;
         this.decoding = decoding;
         this.group = group;
@@ -40,7 +41,7 @@ public final class KafkaSource<T> implements Source<T> {
     public static <T> KafkaSource<T> of(KafkaCluster cluster, String topic) {
         return new KafkaSource<>(
                 new Topic(cluster, topic),
-                false,
+                StartOffsets.EARLIEST,
                 false,
                 new Decoding(Formats.PLAIN, EventFormat.DEFAULT, false),
                 job -> Optional.of("hypha." + job));
@@ -48,12 +49,24 @@ public final class KafkaSource<T> implements Source<T> {
 
     /// Makes a job without a checkpoint start at the topic's end. Partitions that are added later are read in full.
     public KafkaSource<T> fromLatest() {
-        return new KafkaSource<>(topic, true, acceptsLoss, decoding, group);
+        return new KafkaSource<>(topic, StartOffsets.LATEST, acceptsLoss, decoding, group);
+    }
+
+    /// Makes a job without a checkpoint start, in each partition, at the first record whose timestamp is not before a
+    /// time, or else at the end.
+    public KafkaSource<T> from(Instant time) {
+        return new KafkaSource<>(topic, StartOffsets.at(time), acceptsLoss, decoding, group);
+    }
+
+    /// Makes a job without a checkpoint start at the offsets that a consumer group has committed, as when it replaces
+    /// that group's consumers. A partition without one is read in full. The job ends if the group has none at all.
+    public KafkaSource<T> fromGroup(String name) {
+        return new KafkaSource<>(topic, StartOffsets.ofGroup(topic, checkedGroup(name)), acceptsLoss, decoding, group);
     }
 
     /// Continues with a warning in the log if Kafka has deleted unread records. By default that ends the job.
     public KafkaSource<T> acceptLoss() {
-        return new KafkaSource<>(topic, startsAtLatest, true, decoding, group);
+        return new KafkaSource<>(topic, start, true, decoding, group);
     }
 
     /// Sets other names of fields, and how times are written.
@@ -79,21 +92,26 @@ public final class KafkaSource<T> implements Source<T> {
     }
 
     private KafkaSource<T> with(Decoding changed) {
-        return new KafkaSource<>(topic, startsAtLatest, acceptsLoss, changed, group);
+        return new KafkaSource<>(topic, start, acceptsLoss, changed, group);
     }
 
     /// Names the consumer group that shows the offsets of the last checkpoint; by default `hypha.` and the job's name.
-    /// The job overwrites the group's offsets, and never reads them.
+    /// The job overwrites the group's offsets, and reads them only for [#fromGroup].
     public KafkaSource<T> group(String name) {
+        Optional<String> named = Optional.of(checkedGroup(name));
+        return new KafkaSource<>(topic, start, acceptsLoss, decoding, _ -> named);
+    }
+
+    private static String checkedGroup(String name) {
         if (name.isBlank()) {
             throw new IllegalArgumentException("the name of a consumer group must not be blank, was '" + name + "'");
         }
-        return new KafkaSource<>(topic, startsAtLatest, acceptsLoss, decoding, _ -> Optional.of(name));
+        return name;
     }
 
     /// Shows the offsets in no consumer group.
     public KafkaSource<T> withoutGroup() {
-        return new KafkaSource<>(topic, startsAtLatest, acceptsLoss, decoding, _ -> Optional.empty());
+        return new KafkaSource<>(topic, start, acceptsLoss, decoding, _ -> Optional.empty());
     }
 
     /// Includes the topic, because its offsets mean nothing in another one.

@@ -11,6 +11,7 @@ import dev.hypha.spi.internal.JacksonCaches;
 import dev.hypha.stream.DataType;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The field of a result's JSON that becomes the key of its record.
 record KeyField(String name) {
@@ -43,9 +44,11 @@ record KeyField(String name) {
         return (key.isTextual() ? key.textValue() : key.toString()).getBytes(UTF_8);
     }
 
-    byte[] of(byte[] json) {
+    /// Null for an empty `Optional`.
+    byte @Nullable [] of(byte[] json) {
         try {
-            return bytes(JSON.readTree(json).path(name));
+            JsonNode key = JSON.readTree(json).path(name);
+            return key.isNull() ? null : bytes(key);
         } catch (IOException e) {
             throw new IllegalArgumentException("the key '" + name + "' cannot be read from a result", e);
         }

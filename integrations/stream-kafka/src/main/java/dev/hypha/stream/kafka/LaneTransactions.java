@@ -30,6 +30,7 @@ final class LaneTransactions<T> implements TransactionalSink.Transactions<T> {
             HangingTransactions hanging = HangingTransactions.find(admin, writer.topic(), transactionalId);
             Marker.Content last = marker.read();
             writer.offsets().putAll(hanging.settle(admin, last));
+            writer.opened();
             opened = new LaneTransactions<>(writer, marker, last.number());
             return opened;
         } catch (KafkaException e) {
@@ -51,12 +52,15 @@ final class LaneTransactions<T> implements TransactionalSink.Transactions<T> {
 
     @Override
     public void publish(long number, Iterable<T> results) throws IOException, InterruptedException {
-        if (number <= published) {
-            return;
+        if (number > published) {
+            writer.use(() -> commit(number, results));
         }
+    }
+
+    private void commit(long number, Iterable<T> results) throws IOException, InterruptedException {
         try {
             writer.producer().beginTransaction();
-            writer.write(results);
+            writer.send(results);
             // The marker goes last, because an open transaction on its topic delays other lanes that are opening.
             writer.producer().send(marker.record(number, writer.offsets())).get();
             writer.producer().commitTransaction();

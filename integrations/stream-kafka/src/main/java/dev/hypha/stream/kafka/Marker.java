@@ -62,7 +62,7 @@ record Marker(Topic topic, String lane) {
     Content read() throws IOException, InterruptedException {
         try (TopicAdmin admin = new TopicAdmin(topic)) {
             admin.createIfMissing(COMPACT, SMALL_SEGMENTS);
-            String policy = admin.setting("cleanup.policy");
+            String policy = admin.settings().getOrDefault("cleanup.policy", "");
             if (policy.contains("delete")) {
                 throw KafkaFailures.fatal(
                         topic + " has cleanup.policy=" + policy + ", so its markers would expire; set it to compact");

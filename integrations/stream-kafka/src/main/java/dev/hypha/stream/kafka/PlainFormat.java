@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.spi.EventJson;
+import java.io.Reader;
+import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 
@@ -15,6 +17,9 @@ enum PlainFormat implements KafkaFormat {
 
     /// Also leaves out the quotes around what JSON writes as a text, such as a `UUID`.
     KEYS;
+
+    /// The clients of a schema registry put a zero and the id of a schema before the value.
+    private static final int FRAME_BYTES = 1 + Integer.BYTES;
 
     @Override
     @SuppressWarnings("unchecked") // raw is the class of V
@@ -29,7 +34,9 @@ enum PlainFormat implements KafkaFormat {
             try {
                 return json.read(bytes, 0, bytes.length);
             } catch (IllegalArgumentException e) {
-                if (bytes.length > Integer.BYTES && bytes[0] == 0) {
+                if (isFramedJson(bytes)) {
+                    return json.read(bytes, FRAME_BYTES, bytes.length - FRAME_BYTES);
+                } else if (isFramed(bytes)) {
                     throw new IllegalArgumentException(
                             "it is not JSON, and begins with a zero as the formats of a schema registry do, which need "
                                     + (this == KEYS ? "a key-format" : "a value-format"),
@@ -41,6 +48,16 @@ enum PlainFormat implements KafkaFormat {
                 return json.read(quoted, 0, quoted.length);
             }
         };
+    }
+
+    /// As a serializer for JSON Schema writes it. A single number or text could be Avro by chance.
+    private static boolean isFramedJson(byte[] bytes) {
+        if (!isFramed(bytes) || bytes.length == FRAME_BYTES) {
+            return false;
+        }
+        byte first = bytes[FRAME_BYTES];
+        byte last = bytes[bytes.length - 1];
+        return (first == '{' && last == '}') || (first == '[' && last == ']');
     }
 
     private static String text(byte[] bytes) {
@@ -59,5 +76,9 @@ enum PlainFormat implements KafkaFormat {
             case String text -> text.getBytes(UTF_8);
             default -> this == KEYS ? KeyField.ofWhole(json.write(value)) : json.write(value);
         };
+    }
+
+    private static boolean isFramed(byte[] bytes) {
+        return bytes.length >= FRAME_BYTES && bytes[0] == 0;
     }
 }

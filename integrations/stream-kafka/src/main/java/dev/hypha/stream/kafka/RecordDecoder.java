@@ -1,13 +1,12 @@
 package dev.hypha.stream.kafka;
 
-import dev.hypha.stream.Broken;
+import dev.hypha.stream.BrokenRecord;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.spi.Emitter;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -41,8 +40,8 @@ final class RecordDecoder<T> {
         }
     }
 
-    /// Marks a record that gives no event, as an event may itself be a [Broken].
-    private record Refused(Broken why) {}
+    /// Marks a record that gives no event, as an event may itself be a [BrokenRecord].
+    private record Refused(BrokenRecord why) {}
 
     /// Reads a record, and adds what [#emit] is to pass on.
     ///
@@ -55,11 +54,7 @@ final class RecordDecoder<T> {
             decoded.add(keys.isPresent() ? whole(record, keys.get()) : value(record));
 
         } catch (IllegalArgumentException e) {
-            Broken broken = Broken.of(
-                    record.topic() + "-" + record.partition() + ", offset " + record.offset(),
-                    String.valueOf(e.getMessage()),
-                    Objects.requireNonNullElse(record.value(), new byte[0]));
-            decoded.add(new Refused(broken));
+            decoded.add(new Refused(BrokenRecords.of(record, String.valueOf(e.getMessage()))));
         }
     }
 
@@ -67,8 +62,8 @@ final class RecordDecoder<T> {
     @SuppressWarnings("unchecked") // the readers are those of T or of its parts
     static <T> void emit(List<Object> decoded, Emitter<T> out) {
         for (Object each : decoded) {
-            if (each instanceof Refused(Broken why)) {
-                out.broken(why);
+            if (each instanceof Refused(BrokenRecord why)) {
+                out.brokenRecord(why);
             } else {
                 out.emit((T) each);
             }

@@ -1,5 +1,6 @@
 package dev.hypha.stream.kafka;
 
+import dev.hypha.stream.BrokenRecord;
 import dev.hypha.stream.DataType;
 import java.io.IOException;
 import java.time.Instant;
@@ -28,6 +29,12 @@ interface RecordEncoder<T> {
                         + key.get().name() + "'");
             }
             return ofWholeRecords(topic, Formats.Parts.of(type), formats);
+        } else if (type.raw() == BrokenRecord.class) {
+            if (key.isPresent() || !formats.equals(Formats.PLAIN)) {
+                throw new IllegalArgumentException(
+                        "a BrokenRecord is written as it was read, so remove the sink's key and formats");
+            }
+            return result -> BrokenRecords.toWrite(topic, (BrokenRecord) result);
         } else if (formats.keys() != PlainFormat.KEYS) {
             throw new IllegalArgumentException(
                     "a key-format needs results of the type KafkaRecord, was " + type + "; map them to that");
@@ -37,11 +44,10 @@ interface RecordEncoder<T> {
         KafkaFormat.Writer<T> json = PlainFormat.VALUES.writer(type, topic + "-value");
         return result -> {
             byte[] value = values.write(result);
-            if (key.isEmpty()) {
-                return new ProducerRecord<>(topic, value);
-            }
-            return new ProducerRecord<>(
-                    topic, key.get().of(formats.values() == PlainFormat.VALUES ? value : json.write(result)), value);
+            byte[] keyBytes = key.isEmpty()
+                    ? null
+                    : key.get().of(formats.values() == PlainFormat.VALUES ? value : json.write(result));
+            return keyBytes == null ? new ProducerRecord<>(topic, value) : new ProducerRecord<>(topic, keyBytes, value);
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.hypha.stream.kafka;
 
+import dev.hypha.stream.StreamException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -145,12 +147,37 @@ final class TopicAdmin implements AutoCloseable {
         }
     }
 
-    String setting(String name) throws IOException, InterruptedException {
+    Map<String, String> settings() throws IOException, InterruptedException {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
         return Objects.requireNonNull(
                         await(admin.describeConfigs(List.of(resource)).all()).get(resource))
-                .get(name)
-                .value();
+                .entries()
+                .stream()
+                .filter(each -> each.value() != null)
+                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value, (first, _) -> first));
+    }
+
+    /// Empty if the brokers do not tell them, as to a user without the right.
+    Map<String, String> settingsIfKnown() throws InterruptedException {
+        try {
+            return settings();
+        } catch (IOException | StreamException e) {
+            return Map.of();
+        }
+    }
+
+    /// The offsets that a consumer group has committed in the topic, by partition.
+    Map<Integer, Long> offsetsOf(String group) throws IOException, InterruptedException {
+        Map<Integer, Long> offsets = new TreeMap<>();
+        ifAllowed(client -> client.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                .orElseThrow(() -> KafkaFailures.fatal("the job cannot start at the offsets of the consumer group '"
+                        + group + "'; grant Describe for that group"))
+                .forEach((partition, committed) -> {
+                    if (partition.topic().equals(topic.name()) && committed != null) {
+                        offsets.put(partition.partition(), committed.offset());
+                    }
+                });
+        return offsets;
     }
 
     private <V> V await(Future<V> answer) throws IOException, InterruptedException {

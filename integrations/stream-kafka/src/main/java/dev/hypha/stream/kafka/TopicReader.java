@@ -23,6 +23,7 @@ final class TopicReader<T> implements Source.Reader<T> {
     private final Source.Context<T> context;
     private final RecordDecoder<T> decoder;
     private final BrokerLiveness liveness;
+    private final BufferBudget budget;
     private final ClientThread surveying;
     private final ClientThread fetching;
     private final Map<Integer, BufferedPartition<T>> partitions = new ConcurrentSkipListMap<>();
@@ -39,11 +40,12 @@ final class TopicReader<T> implements Source.Reader<T> {
         this.decoder = new RecordDecoder<>(source, context.type());
         this.liveness = new BrokerLiveness(context.silence(), System.nanoTime());
         this.base = Position.restore(context);
+        this.budget = new BufferBudget();
         this.surveying = new ClientThread(source.topic);
         this.fetching = new ClientThread(source.topic);
         this.group = source.group.apply(context.job()).map(name -> new GroupOffsets(source.topic, name));
         surveying.start("survey", this::keepSurveying);
-        fetching.start("fetch", new Fetcher(source, partitions.values()));
+        fetching.start("fetch", new Fetcher(source, partitions.values(), budget));
     }
 
     private void keepSurveying(ClientThread thread) throws IOException, InterruptedException {
@@ -60,11 +62,7 @@ final class TopicReader<T> implements Source.Reader<T> {
         TopicDescription topic = admin.describe();
         int count = topic.partitions().size();
         if (!base.isKnown()) {
-            OffsetSpec start = source.startsAtLatest ? OffsetSpec.latest() : OffsetSpec.earliest();
-            base = new Position(
-                    topic.topicId(),
-                    admin.offsets(IntStream.range(0, count), start, IsolationLevel.READ_COMMITTED),
-                    Map.of());
+            base = new Position(topic.topicId(), source.start.of(admin, count), Map.of());
         } else if (!base.topicId().equals(topic.topicId())) {
             throw new StreamException(
                     StreamException.Kind.INPUT,
@@ -72,6 +70,7 @@ final class TopicReader<T> implements Source.Reader<T> {
                             + " is not the one that the job has read: it was created again, or this is another cluster;"
                             + " to read it from its start, give the job or the input a new name");
         }
+        budget.divideAmong((int) IntStream.range(0, count).filter(context::owns).count());
         long asked = System.nanoTime();
         admin.offsets(
                         IntStream.range(0, count).filter(context::owns),
@@ -84,7 +83,8 @@ final class TopicReader<T> implements Source.Reader<T> {
     }
 
     private BufferedPartition<T> open(int number) {
-        return new BufferedPartition<>(source.topic.partition(number), base.offset(number), decoder, this::obstacle);
+        return new BufferedPartition<>(
+                source.topic.partition(number), base.offset(number), decoder, budget, this::obstacle);
     }
 
     /// Why an empty buffer says nothing about its partition.
@@ -146,6 +146,7 @@ final class TopicReader<T> implements Source.Reader<T> {
     public void close() {
         surveying.stop();
         fetching.stop();
+        budget.close();
         group.ifPresent(GroupOffsets::stop);
     }
 }

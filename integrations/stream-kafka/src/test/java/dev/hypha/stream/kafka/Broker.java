@@ -87,7 +87,7 @@ final class Broker extends Brokers {
                 controller.listener.names=CONTROLLER
                 controller.quorum.voters=2@127.0.0.1:%3$s
                 sasl.enabled.mechanisms=PLAIN
-                listener.name.sasl_plaintext.plain.sasl.jaas.config=%4$s user_ali="sesame" user_guest="please";
+                listener.name.sasl_plaintext.plain.sasl.jaas.config=%4$s user_ali="sesame" user_guest="please" user_other="please";
                 log.dirs=%5$s
                 log.cleaner.dedupe.buffer.size=2097152
                 log.index.size.max.bytes=65536
@@ -143,10 +143,24 @@ final class Broker extends Brokers {
     }
 
     String create(String name, int partitions) throws Exception {
-        ask(admin -> admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1)))
+        return create(name, partitions, Map.of());
+    }
+
+    String create(String name, int partitions, Map<String, String> settings) throws Exception {
+        ask(admin -> admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1).configs(settings)))
                 .all());
         awaitPartition(name, partitions - 1);
         return name;
+    }
+
+    /// The cluster as one of the users `ali`, `guest` and `other`, whose login is written to a file.
+    KafkaCluster as(String user, Path login) throws IOException {
+        Files.writeString(
+                login, LOGIN + "username=" + user + " password=" + (user.equals("ali") ? "sesame" : "please") + ";");
+        return KafkaCluster.at(loginAddress)
+                .property("security.protocol", "SASL_PLAINTEXT")
+                .property("sasl.mechanism", "PLAIN")
+                .secretFile("sasl.jaas.config", login);
     }
 
     void awaitPartition(String topic, int partition) {

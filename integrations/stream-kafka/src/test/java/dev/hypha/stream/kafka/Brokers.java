@@ -19,12 +19,14 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
@@ -54,6 +56,14 @@ class Brokers {
         ask(admin -> admin.createAcls(bindings).all());
         Await.until(() ->
                 ask(admin -> admin.describeAcls(AclBindingFilter.ANY).values()).containsAll(bindings));
+    }
+
+    void revokeAll(String topicPrefix) throws Exception {
+        AclBindingFilter rights = new AclBindingFilter(
+                new ResourcePatternFilter(ResourceType.TOPIC, topicPrefix, PatternType.PREFIXED),
+                AccessControlEntryFilter.ANY);
+        ask(admin -> admin.deleteAcls(List.of(rights)).all());
+        Await.until(() -> ask(admin -> admin.describeAcls(rights).values()).isEmpty());
     }
 
     /// The offsets of a consumer group in a topic, by partition.

@@ -51,13 +51,25 @@ public final class DoomedJob implements ProducerInterceptor<byte[], byte[]> {
             }
         });
         KafkaCluster cluster = KafkaCluster.at(arguments[0]).property("transaction.timeout.ms", arguments[5]);
-        StreamJob.of(Jobs.COPY)
+        copying(Path.of(arguments[3]).resolveSibling("refused"))
                 .source("in", KafkaSource.of(cluster, arguments[1]))
                 .sink("out", sink(cluster, arguments[2]))
                 .exactlyOnce(FileCheckpointStore.open(Path.of(arguments[3])), Duration.ofMillis(100))
                 .workers(Integer.parseInt(arguments[4]))
                 .start()
                 .join();
+    }
+
+    /// Copies views, and makes one in a hundred too large for Kafka.
+    static StreamJob copying(Path refused) {
+        return StreamJob.of((in, out) -> in.events("in", View.class)
+                        .map(View.class, view -> isRefused(view) ? View.of("x".repeat(2 << 20), view.user(), 0) : view)
+                        .to(out.sink("out")))
+                .refusedTo("out", refused);
+    }
+
+    static boolean isRefused(View view) {
+        return view.user() % 100 == 1;
     }
 
     /// A sink that tells the observer of its moments.

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.stream.DataType;
@@ -112,5 +113,31 @@ class FormatsTest {
         assertHas(
                 assertThrows(IllegalArgumentException.class, () -> views.read(new byte[] {0, 0, 0, 0, 7, 2})),
                 "need a value-format");
+    }
+
+    record Visit(Optional<String> user, int page) {}
+
+    @Test
+    void anEmptyFieldGivesNoKey() throws IOException {
+        var encoder = RecordEncoder.of("t", DataType.of(Visit.class), Formats.PLAIN, Optional.of(new KeyField("user")));
+
+        assertNull(encoder.encode(new Visit(Optional.empty(), 1)).key());
+        assertEquals(
+                "null",
+                new String(encoder.encode(new Visit(Optional.of("null"), 1)).key(), UTF_8));
+    }
+
+    @Test
+    void jsonIsReadBehindTheIdOfARegistryUnlessItCouldBeAvro() throws IOException {
+        assertEquals(
+                new Visit(Optional.empty(), 3),
+                PlainFormat.VALUES
+                        .reader(DataType.of(Visit.class), EventFormat.DEFAULT)
+                        .read("\0\0\0\0\7{\"page\":3}".getBytes(UTF_8)));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> PlainFormat.VALUES
+                        .reader(DataType.of(Integer.class), EventFormat.DEFAULT)
+                        .read(new byte[] {0, 0, 0, 0, 7, '2'}));
     }
 }

@@ -9,12 +9,14 @@ import dev.hypha.checkpoint.MemoryCheckpointStore;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.RunningStream;
-import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.StreamProgram;
 import dev.hypha.stream.View;
+import dev.hypha.stream.spi.RefusedResultsException;
 import dev.hypha.stream.spi.Sink;
 import java.io.IOException;
+import java.io.Reader;
+import java.io.Writer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -117,7 +119,7 @@ class KafkaRecordsTest {
                 .open(new Sink.Context<>("lane", RECORDS, Optional.empty()))) {
             writer.write(List.of(written, tombstone));
             List<KafkaRecord<Long, String>> future = List.of(written.withTimestamp(time.plus(Duration.ofDays(9))));
-            assertHas(assertThrows(StreamException.class, () -> writer.write(future)), "message.timestamp");
+            assertHas(assertThrows(RefusedResultsException.class, () -> writer.write(future)), "message.timestamp");
         }
         try (RunningStream job = StreamJob.of(
                         (in, out) -> in.events("in", RECORDS, KafkaSource.of(broker.cluster, topic))

@@ -3,6 +3,7 @@ package dev.hypha.stream.kafka;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -13,14 +14,17 @@ import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.View;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -79,6 +83,73 @@ class KafkaSourceTest {
         assertSameBag(Jobs.views(0, total), received, "");
         source = KafkaSource.of(broker.cluster, "another");
         assertHas(assertThrows(StreamException.class, copy()::start), "HYP-STREAM-003");
+    }
+
+    @Test
+    void aJobStartsAtTheOffsetsOfAGroupAndThenKeepsItsOwn() throws Exception {
+        source = source.fromGroup(topic);
+        broker.send(topic, 0, Jobs.views(0, 5));
+        broker.send(topic, 1, Jobs.views(5, 7));
+        assertHas(Jobs.failure(copy().named("mistyped")), "has no offsets in the topic");
+        broker.ask(admin -> admin.alterConsumerGroupOffsets(
+                        topic, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(3)))
+                .all());
+
+        copyUntil(2, 4);
+        broker.send(topic, 0, Jobs.views(7, 8));
+        copyUntil(1, 5);
+
+        assertSameBag(Jobs.views(3, 8), received, "");
+    }
+
+    @Test
+    void aJobStartsAtATime() throws Exception {
+        Instant start = Instant.now().minusSeconds(60);
+        try (var producer = broker.cluster.producer(Map.of())) {
+            for (int number = 0; number < 4; number++) { // the first partition has only earlier records
+                byte[] value = Broker.record(
+                                topic, 0, Jobs.views(number, number + 1).getFirst())
+                        .value();
+                producer.send(new ProducerRecord<>(
+                                topic, Math.min(number, 1), start.toEpochMilli() + number - 2, null, value))
+                        .get();
+            }
+        }
+        source = source.from(start);
+
+        copyUntil(1, 2);
+        broker.send(topic, 0, Jobs.views(4, 5));
+        copyUntil(1, 3);
+
+        assertEquals(Jobs.views(2, 5), List.copyOf(received));
+    }
+
+    @Test
+    void aBrokenRecordReachesAnotherTopicAsItWas() throws Exception {
+        String aside = broker.topic(1);
+        try (var producer = broker.cluster.producer(Map.of())) {
+            var broken = new ProducerRecord<>(topic, 1, new byte[] {-1}, "no JSON".getBytes(UTF_8));
+            broken.headers().add("tenant", "acme".getBytes(UTF_8)).add("empty", null);
+            producer.send(broken).get();
+        }
+
+        try (RunningStream job = StreamJob.of((in, out) -> in.events("in", View.class, source)
+                        .brokenRecordsTo(out.sink("broken", KafkaSink.into(broker.cluster, aside)))
+                        .to(out.sink("out", Jobs.into(received))))
+                .workers(1)
+                .start()) {
+            Jobs.await(job, () -> job.progress().published() == 1);
+        }
+
+        var copy = broker.records(aside, "read_committed").getFirst();
+        assertArrayEquals(new byte[] {-1}, copy.key());
+        assertEquals("no JSON", new String(copy.value(), UTF_8));
+        assertHas(
+                Stream.of(copy.headers().toArray())
+                        .map(each -> new KafkaRecord.Header(each.key(), Optional.ofNullable(each.value())))
+                        .toList()
+                        .toString(),
+                "[tenant=acme, empty, hypha.origin=" + topic + "-1, offset 0, hypha.reason=it is not valid JSON");
     }
 
     @Test

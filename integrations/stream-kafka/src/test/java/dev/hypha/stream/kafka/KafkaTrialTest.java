@@ -18,6 +18,7 @@ import dev.hypha.stream.kafka.DoomedJob.Moment;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import dev.hypha.testkit.internal.Trial;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,18 +91,26 @@ class KafkaTrialTest {
             killAt(List.of(Moment.values()).get((kill + 2) % 4), random.nextInt(3), 1 + random.nextInt(3), 5000);
         }
         try (var store = FileCheckpointStore.open(folder.resolve("store"));
-                RunningStream job = StreamJob.of(Jobs.COPY)
+                RunningStream job = DoomedJob.copying(folder.resolve("refused"))
                         .source("in", KafkaSource.of(broker.cluster, input))
                         .sink("out", KafkaSink.into(broker.cluster, output))
                         .workers(3)
                         .exactlyOnce(store, Duration.ofMillis(100))
                         .start()) {
-            Jobs.await(job, () -> job.progress().published() >= sent);
+            Jobs.await(job, () -> job.progress().events() >= sent);
         }
-        assertSameBag(Jobs.views(0, sent), broker.committed(output), "seed " + seed);
-        int aborted = broker.records(output, "read_uncommitted").size() - sent;
+        List<View> taken = Jobs.views(0, sent).stream()
+                .filter(view -> !DoomedJob.isRefused(view))
+                .toList();
+        assertSameBag(taken, broker.committed(output), "seed " + seed);
+        try (Stream<Path> files = Files.list(folder.resolve("refused"))) {
+            assertEquals(
+                    sent - taken.size(),
+                    files.filter(file -> file.toString().endsWith(".json")).count());
+        }
+        int aborted = broker.records(output, "read_uncommitted").size() - taken.size();
         assertTrue(aborted > 0, "no kill was within a transaction");
-        report(kills + " kills, " + sent + " results once each, " + aborted + " aborted records");
+        report(kills + " kills, " + sent + " results once each or set aside, " + aborted + " aborted records");
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -81,12 +82,35 @@ class ManagedKafkaTest {
     }
 
     private KafkaCluster guest() throws Exception {
-        return KafkaCluster.at(Broker.running().loginAddress)
-                .property("security.protocol", "SASL_PLAINTEXT")
-                .property("sasl.mechanism", "PLAIN")
-                .secretFile(
-                        "sasl.jaas.config",
-                        Files.writeString(folder.resolve("login"), Broker.LOGIN + "username=guest password=please;"));
+        return Broker.running().as("guest", folder.resolve("login"));
+    }
+
+    @Test
+    void aJobGoesOnWithTheLoginThatHasReplacedARevokedOne() throws Exception {
+        Broker broker = Broker.running();
+        String input = broker.topic(1);
+        String output = broker.create(input + "-out", 1);
+        grant(ResourceType.TOPIC, input, "Describe", "Read", "Write");
+        try (RunningStream job = StreamJob.of(Jobs.COPY)
+                .source("in", KafkaSource.of(guest(), input))
+                .sink("out", KafkaSink.into(guest(), output))
+                .workers(1)
+                .start()) {
+            broker.send(input, 0, Jobs.views(0, 1));
+            Jobs.await(job, () -> job.progress().published() == 1);
+
+            var _ = broker.as("ali", folder.resolve("login"));
+            broker.revokeAll(input);
+            broker.send(input, 0, Jobs.views(1, 2));
+            Jobs.await(job, () -> job.progress().published() == 2);
+        }
+        assertEquals(Jobs.views(0, 2), broker.committed(output));
+
+        assertHas(
+                Jobs.failure(StreamJob.of(Jobs.COPY)
+                        .source("in", KafkaSource.of(guest(), input))
+                        .sink("out", Jobs.into(new ArrayList<>()))),
+                "grant Describe and Read");
     }
 
     @Test

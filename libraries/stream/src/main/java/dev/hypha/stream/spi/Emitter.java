@@ -1,6 +1,7 @@
 package dev.hypha.stream.spi;
 
 import dev.hypha.stream.Broken;
+import dev.hypha.stream.BrokenRecord;
 import dev.hypha.stream.Columns;
 
 /// Receives what a [Source.Partition] reads.
@@ -17,4 +18,9 @@ public interface Emitter<T> {
     /// Reports input that is not an event. It is written aside if the program says so; otherwise this method
     /// throws, and the job ends.
     void broken(Broken input);
+
+    /// Like [#broken], for a record that has a key and headers.
+    default void brokenRecord(BrokenRecord input) {
+        broken(input.withoutKey());
+    }
 }

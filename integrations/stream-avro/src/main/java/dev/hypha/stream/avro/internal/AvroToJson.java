@@ -8,8 +8,10 @@ import dev.hypha.text.RowFields;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.time.temporal.Temporal;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +82,10 @@ final class AvroToJson {
             write(branch, value, part, isAlternative || kinds > 1, out);
             return;
         }
+        if (value instanceof Temporal && isNumber(part.raw())) {
+            out.writeNumber(LogicalValues.numberOf(value, schema));
+            return;
+        }
         switch (value) {
             case null -> out.writeNull();
             case GenericRecord record -> {
@@ -135,5 +141,9 @@ final class AvroToJson {
             }
             default -> out.writeString(value.toString());
         }
+    }
+
+    private static boolean isNumber(Class<?> type) {
+        return Number.class.isAssignableFrom(MethodType.methodType(type).wrap().returnType());
     }
 }

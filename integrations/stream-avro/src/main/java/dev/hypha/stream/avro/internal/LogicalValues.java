@@ -2,6 +2,8 @@ package dev.hypha.stream.avro.internal;
 
 import java.util.List;
 import org.apache.avro.Conversions;
+import org.apache.avro.LogicalType;
+import org.apache.avro.Schema;
 import org.apache.avro.data.TimeConversions;
 import org.apache.avro.generic.GenericData;
 
@@ -29,4 +31,10 @@ final class LogicalValues {
     }
 
     private LogicalValues() {}
+
+    /// The number from which a date or a time was converted.
+    static long numberOf(Object time, Schema schema) {
+        LogicalType type = schema.getLogicalType();
+        return ((Number) Conversions.convertToRawType(time, schema, type, MODEL.getConversionFor(type))).longValue();
+    }
 }

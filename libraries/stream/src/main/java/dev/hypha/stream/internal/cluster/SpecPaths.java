@@ -7,15 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the paths in the sections of a job by the names of their keys. That needs no class of the application, and
 /// covers the options of extensions.
 public final class SpecPaths {
-    private static final Pattern KEY_OF_PATH =
-            Pattern.compile(".*(path|folder|(?<!pro)file|(?<!al)location)|secretfiles|refusedto");
-
     private SpecPaths() {}
 
     /// The paths of a job.
@@ -74,6 +70,6 @@ public final class SpecPaths {
     }
 
     private static boolean namesPath(Object key) {
-        return KEY_OF_PATH.matcher(Options.bare(String.valueOf(key))).matches();
+        return JobPath.isNamedBy(Options.bare(String.valueOf(key)));
     }
 }

@@ -20,6 +20,7 @@ public final class InputRules {
     private boolean followsClock = true;
     private boolean takesAllAsCurrent;
     private boolean hasRealClock = true;
+    private boolean keepsBrokenRecords;
 
     InputRules(Step step) {
         this.step = step;
@@ -99,5 +100,14 @@ public final class InputRules {
 
     public boolean followsClock() {
         return followsClock;
+    }
+
+    public void keepBrokenRecords() {
+        keepsBrokenRecords = true;
+    }
+
+    /// Whether what is set aside is a `BrokenRecord`, and no `Broken`.
+    public boolean keepsBrokenRecords() {
+        return keepsBrokenRecords;
     }
 }

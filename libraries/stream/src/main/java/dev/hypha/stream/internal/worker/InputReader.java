@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.worker;
 
 import dev.hypha.stream.Broken;
+import dev.hypha.stream.BrokenRecord;
 import dev.hypha.stream.Columns;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.StreamException;
@@ -267,7 +268,12 @@ final class InputReader implements Emitter<Object>, Closeable {
 
     @Override
     public void broken(Broken input) {
-        if (!runner.setAside(input)) {
+        brokenRecord(BrokenRecord.of(input));
+    }
+
+    @Override
+    public void brokenRecord(BrokenRecord input) {
+        if (!runner.setAside(rules.keepsBrokenRecords() ? input : input.withoutKey())) {
             throw new StreamException(
                     StreamException.Kind.INPUT,
                     "the " + label() + " cannot read " + input.origin() + ": " + input.reason()

@@ -7,10 +7,12 @@ import dev.hypha.stream.internal.operator.Operator;
 import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Checkpoint;
 import dev.hypha.stream.internal.state.ChunkWriter;
+import dev.hypha.stream.spi.TransactionalSink;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -27,6 +29,7 @@ final class Outbox implements Operator, Closeable {
     private final Codec codec;
     private final String lane;
     private final Publisher publisher;
+    private final TransactionSize transactionSize;
     private final Set<SinkBatch> restored = new HashSet<>();
     private final ByteWriter block = new ByteWriter();
     private final List<byte[]> blocks = new ArrayList<>();
@@ -46,7 +49,12 @@ final class Outbox implements Operator, Closeable {
                         .mapToObj(worker -> lane(history.getKey(), worker)))
                 .filter(this::owns)
                 .toList();
-        this.publisher = new Publisher(step, context, lane, unverified);
+        this.transactionSize = new TransactionSize(
+                context.job().plan().sink(step) instanceof TransactionalSink<?> sink
+                        ? sink.transactionTimeout()
+                        : Optional.empty(),
+                BYTES_MAX / 2);
+        this.publisher = new Publisher(step, context, lane, unverified, transactionSize);
         if (context.restores(step)) {
             context.base()
                     .unpublished()
@@ -86,11 +94,13 @@ final class Outbox implements Operator, Closeable {
     }
 
     boolean isFull() {
-        return sealedBytes + openBytes >= BYTES_MAX || sealed.size() >= BATCHES_MAX;
+        return sealedBytes + openBytes >= BYTES_MAX
+                || sealed.size() >= BATCHES_MAX
+                || (context.job().isExactlyOnce() && openBytes >= 2 * transactionSize.bytes());
     }
 
     boolean wantsCheckpoint() {
-        return context.job().isExactlyOnce() && openBytes >= BYTES_MAX / 2;
+        return context.job().isExactlyOnce() && openBytes >= transactionSize.bytes();
     }
 
     /// Ends a round, and lets the sink publish what it may.

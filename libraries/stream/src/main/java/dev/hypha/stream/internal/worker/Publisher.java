@@ -33,6 +33,7 @@ final class Publisher {
     private final WorkerContext context;
     private final String ownLane;
     private final Refusals refusals;
+    private final TransactionSize transactionSize;
     private final Queue<String> unverified;
     private final Queue<SinkBatch> batches = new ConcurrentLinkedQueue<>();
     private final Map<String, TransactionalSink.Transactions<Object>> transactions = new HashMap<>();
@@ -52,7 +53,13 @@ final class Publisher {
     /// Creates a publisher.
     ///
     /// @param unverified lanes that must have published nothing after the restored checkpoint
-    Publisher(Step step, WorkerContext context, String ownLane, List<String> unverified) {
+    Publisher(
+            Step step,
+            WorkerContext context,
+            String ownLane,
+            List<String> unverified,
+            TransactionSize transactionSize) {
+        this.transactionSize = transactionSize;
         this.step = step;
         this.write = (Step.Write) step.work();
         this.context = context;
@@ -152,6 +159,10 @@ final class Publisher {
                 publish(batch, () -> batch.cursor(write.codec(), context));
                 return;
             } catch (RefusedResultsException e) {
+                if (!isTransaction(batch) && writer != null && e.hasWrittenOthers(writer)) {
+                    refusals.setAside(batch, e.reasons());
+                    return;
+                }
                 closeWriters();
                 refusals.setAside(batch, e.reasons());
             }
@@ -159,11 +170,18 @@ final class Publisher {
     }
 
     private void publish(SinkBatch batch, Iterable<Object> results) throws IOException, InterruptedException {
-        if (batch.number > 0 && context.job().plan().sink(step) instanceof TransactionalSink) {
-            transactions(batch.lane).publish(batch.number, results);
+        if (isTransaction(batch)) {
+            TransactionalSink.Transactions<Object> lane = transactions(batch.lane);
+            long begun = now;
+            lane.publish(batch.number, results);
+            transactionSize.published(batch.bytes, now - begun);
         } else {
             writer().write(results);
         }
+    }
+
+    private boolean isTransaction(SinkBatch batch) {
+        return batch.number > 0 && context.job().plan().sink(step) instanceof TransactionalSink;
     }
 
     private Sink.Context<Object> sinkContext(String lane) {

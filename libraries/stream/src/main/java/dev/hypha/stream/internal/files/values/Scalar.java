@@ -3,6 +3,7 @@ package dev.hypha.stream.internal.files.values;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.text.RowFields;
 import java.lang.invoke.MethodType;
@@ -124,11 +125,16 @@ public record Scalar(String expected, Function<String, Object> parser, Shortcut 
             List<Enum<?>> all = Stream.of(type.getEnumConstants())
                     .<Enum<?>>map(each -> (Enum<?>) each)
                     .toList();
+            Optional<Enum<?>> otherwise = Stream.of(type.getDeclaredFields())
+                    .filter(field -> field.isAnnotationPresent(JsonEnumDefaultValue.class))
+                    .flatMap(field -> all.stream().filter(each -> each.name().equals(field.getName())))
+                    .findFirst();
             return Optional.of(new Scalar(
                     "one of " + all.stream().map(Enum::name).toList(),
                     text -> all.stream()
                             .filter(each -> each.name().equalsIgnoreCase(text))
                             .max(Comparator.comparing(each -> each.name().equals(text)))
+                            .or(() -> otherwise.filter(_ -> !text.isEmpty()))
                             .orElseThrow(IllegalArgumentException::new),
                     Shortcut.NONE));
         }

@@ -39,6 +39,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Jackson as events need it: it invents no value, cuts none, and its refusals become short sentences.
 public final class StrictJson {
@@ -78,7 +79,8 @@ public final class StrictJson {
                         DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
                         DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
                         DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS,
-                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+                        DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
                 .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
@@ -202,7 +204,10 @@ public final class StrictJson {
                     }
                 }
             }
-            if (!in.currentToken().isScalarValue()) {
+            if (in.hasToken(JsonToken.START_ARRAY) && TimeArrays.covers(type)) {
+                Optional<Object> time = TimeArrays.read(type, context.readTree(in));
+                return time.isPresent() ? time.get() : context.handleUnexpectedToken(type, in);
+            } else if (!in.currentToken().isScalarValue()) {
                 return context.handleUnexpectedToken(type, in);
             }
             try {
