@@ -1,7 +1,6 @@
 package dev.hypha.spring;
 
-import dev.hypha.spring.internal.ManagedRuntime;
-import dev.hypha.spring.internal.NodeReadiness;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -29,13 +28,12 @@ public final class HyphaHealthAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = "hyphaHealthIndicator")
-    HealthIndicator hyphaHealthIndicator(HyphaRuntime runtime) {
-        return () -> ManagedRuntime.whyUnhealthy(runtime)
-                .map(reason -> Health.outOfService().withDetail("reason", reason))
-                .orElseGet(() -> Health.up()
-                        .withDetail("node", runtime.self().id().name())
-                        .withDetail("workers", NodeReadiness.workers(runtime)))
-                .build();
+    HealthIndicator hyphaHealthIndicator(ObjectProvider<HyphaRuntime> runtime) {
+        return () -> of(HealthReport.ofNode(runtime));
+    }
+
+    static Health of(HealthReport health) {
+        return Health.status(health.status()).withDetails(health.details()).build();
     }
 
     /// Replaces Boot's indicator of this name, which is the only member that the readiness group has by default.
@@ -43,7 +41,7 @@ public final class HyphaHealthAutoConfiguration {
     @ConditionalOnBean(ApplicationAvailability.class)
     @ConditionalOnMissingBean(name = "readinessStateHealthIndicator")
     ReadinessStateHealthIndicator readinessStateHealthIndicator(
-            ApplicationAvailability availability, HyphaRuntime runtime) {
+            ApplicationAvailability availability, ObjectProvider<HyphaRuntime> runtime) {
         return new ReadinessStateHealthIndicator(new NodeAvailability(availability, runtime));
     }
 }

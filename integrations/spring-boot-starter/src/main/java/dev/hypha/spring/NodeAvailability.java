@@ -1,16 +1,20 @@
 package dev.hypha.spring;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.boot.availability.ReadinessState;
 
 /// The availability of an application that takes traffic only while its node is ready.
-record NodeAvailability(ApplicationAvailability application, HyphaRuntime runtime) implements ApplicationAvailability {
+record NodeAvailability(ApplicationAvailability application, ObjectProvider<HyphaRuntime> runtime)
+        implements ApplicationAvailability {
     @Override
     public ReadinessState getReadinessState() {
-        return runtime.whyNotReady().isEmpty() ? application.getReadinessState() : ReadinessState.REFUSING_TRAFFIC;
+        return runtime.stream().allMatch(node -> node.whyNotReady().isEmpty())
+                ? application.getReadinessState()
+                : ReadinessState.REFUSING_TRAFFIC;
     }
 
     @Override

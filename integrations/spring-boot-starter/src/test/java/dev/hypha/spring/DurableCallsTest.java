@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.DurableOptions;
 import dev.hypha.spring.internal.DurableAutoConfiguration;
+import dev.hypha.testkit.internal.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,6 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /// Durable calls in the application's PostgreSQL, whose pool commits nothing by itself.
 @Timeout(180)
@@ -112,6 +115,26 @@ class DurableCallsTest {
                             Optional.empty(), context.getBean(Durable.class).find("any", Integer.class));
                     assertTrue(Files.exists(folder.resolve("calls.db")));
                 });
+    }
+
+    @Test
+    void optionsForTheApplicationsDatabaseJoinIfAskedAndWarnOtherwise() {
+        ApplicationContextRunner tuned = application.withBean(
+                DurableOptions.class,
+                () -> DurableOptions.dataSource(new DriverManagerDataSource(OutsideSessions.URL))
+                        .schema("tuned"));
+        try (Warnings log = new Warnings()) {
+            tuned.run(_ -> Await.until(log::text, () -> log.text().contains("HYP-BOOT-010")));
+        }
+
+        tuned.withPropertyValues("hypha.join-transactions=true").run(context -> {
+            Durable durable = context.getBean(Durable.class);
+            context.getBean(TransactionTemplate.class).executeWithoutResult(transaction -> {
+                durable.submit("rolled-back", DurableCallsTest_ReportsCalls.count(""));
+                transaction.setRollbackOnly();
+            });
+            assertEquals(Optional.empty(), durable.find("rolled-back", Integer.class));
+        });
     }
 
     @Test

@@ -24,7 +24,21 @@ class GuideTest {
             import dev.hypha.*;
             import dev.hypha.annotations.*;
             import dev.hypha.durable.*;
+            import dev.hypha.checkpoint.*;
+            import dev.hypha.coordination.*;
+            import dev.hypha.spring.*;
             import dev.hypha.spring.test.*;
+            import dev.hypha.stream.*;
+            import dev.hypha.stream.connect.*;
+            import java.time.*;
+            import java.util.Map;
+            import java.util.Optional;
+            import org.springframework.boot.ApplicationRunner;
+            import org.springframework.context.annotation.*;
+            import org.springframework.security.authentication.*;
+            import org.springframework.security.core.*;
+            import org.springframework.security.core.context.*;
+            import org.springframework.security.core.userdetails.*;
             import dev.hypha.testkit.cluster.*;
             import java.nio.file.*;
             import java.sql.*;
@@ -41,8 +55,12 @@ class GuideTest {
 
     @Test
     void theGuideAndTheShopCompile(@TempDir Path folder) throws IOException {
+        StringBuilder pages = new StringBuilder();
+        for (String page : List.of("spring-boot", "spring-operations", "tenants")) {
+            pages.append(Files.readString(Checkout.file("docs/" + page + ".md")));
+        }
         String blocks = Pattern.compile("(?s)```java(.*?)```")
-                .matcher(Files.readString(Checkout.file("docs/spring-boot.md")))
+                .matcher(pages)
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());

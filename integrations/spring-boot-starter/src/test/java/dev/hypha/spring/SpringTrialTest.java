@@ -210,7 +210,7 @@ class SpringTrialTest {
             orders(processors.stream().filter(each -> !each.equals(first)).toList())
                     .forEach(rest -> all.add(element("path", first) + rest));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static String element(String tag, String coordinates) {

@@ -1,9 +1,12 @@
 package dev.hypha.spring.internal;
 
 import dev.hypha.TaskContext;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.hosting.Propagators;
 import dev.hypha.spi.TaskBinding;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
+import java.util.SortedMap;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +16,9 @@ final class AsyncInvocation implements MethodInvocation {
     private final MethodInvocation invocation;
     private final TaskContext task = TaskContext.current();
     private final RunningCall call = RunningCall.CURRENT.get();
+    private final Propagators propagators =
+            NodeBridge.of(task.runtime()).calls().propagators();
+    private final SortedMap<String, String> propagated = propagators.capture();
     private @Nullable Thread running;
     private boolean interrupted;
     private boolean ended;
@@ -32,7 +38,7 @@ final class AsyncInvocation implements MethodInvocation {
         try {
             return ScopedValue.where(TaskBinding.CURRENT, task)
                     .where(RunningCall.CURRENT, call)
-                    .call(invocation::proceed);
+                    .call(() -> propagators.callWith(propagated, invocation::proceed));
         } catch (Throwable e) {
             failure = e;
             throw e; // for the application's AsyncUncaughtExceptionHandler

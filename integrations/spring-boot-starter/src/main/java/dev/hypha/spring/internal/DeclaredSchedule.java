@@ -3,13 +3,14 @@ package dev.hypha.spring.internal;
 import dev.hypha.Call;
 import dev.hypha.RetryPolicy;
 import dev.hypha.durable.Cron;
-import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableSchedule;
+import dev.hypha.durable.internal.ApplicationSchedules;
 import dev.hypha.durable.internal.DurableHooks;
 import dev.hypha.spi.internal.Durations;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,20 +43,25 @@ record DeclaredSchedule(String name, Optional<Cron> cron, Call<?> call) {
         return List.copyOf(found.values());
     }
 
-    private static Set<Method> annotatedMethods(ConfigurableListableBeanFactory beans) {
+    /// The methods of beans that have the annotation.
+    static Set<Method> annotatedMethods(ConfigurableListableBeanFactory beans) {
         Set<Method> methods = new LinkedHashSet<>();
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
             @Nullable Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
             if (type != null && !type.getName().startsWith("org.springframework.")) {
-                try {
-                    ReflectionUtils.doWithMethods(
-                            type,
-                            methods::add,
-                            each -> !each.isBridge() && each.isAnnotationPresent(DurableSchedule.class));
-                } catch (IllegalStateException _) {
-                    // Its methods name classes of an optional library.
-                }
+                methods.addAll(annotatedMethods(type));
             }
+        }
+        return methods;
+    }
+
+    static List<Method> annotatedMethods(Class<?> type) {
+        List<Method> methods = new ArrayList<>();
+        try {
+            ReflectionUtils.doWithMethods(
+                    type, methods::add, each -> !each.isBridge() && each.isAnnotationPresent(DurableSchedule.class));
+        } catch (IllegalStateException _) {
+            // Its methods name classes of an optional library.
         }
         return methods;
     }
@@ -109,7 +115,11 @@ record DeclaredSchedule(String name, Optional<Cron> cron, Call<?> call) {
                 remedy);
     }
 
-    void storeIn(Durable durable) {
-        cron.ifPresentOrElse(times -> durable.schedule(name, times, call), () -> durable.unschedule(name));
+    void storeIn(ApplicationSchedules schedules) {
+        cron.ifPresentOrElse(times -> schedules.define(name, times, call), () -> schedules.remove(name, call));
+    }
+
+    boolean isReplacedIn(ApplicationSchedules schedules) {
+        return cron.isPresent() && schedules.isReplaced(name, call);
     }
 }

@@ -2,6 +2,7 @@ package dev.hypha.spring.internal;
 
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableOptions;
+import dev.hypha.durable.internal.worker.ClaimSwitch;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -9,6 +10,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -26,16 +28,29 @@ public final class DurableAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnMissingBean
-    DurableLauncher hyphaDurableLauncher(ManagedRuntime runtime, DurableStoreChoice store) {
-        return () ->
-                store.ofBeans().map(options -> Durable.start(runtime, options)).orElseGet(() -> Durable.of(runtime));
+    ApplicationClaims hyphaClaims(ApplicationContext context, StartHold hold) {
+        return new ApplicationClaims(context, hold);
     }
 
     @Bean
+    NodeBinding<ClaimSwitch> hyphaClaimSwitch(ApplicationClaims claims) {
+        return new NodeBinding<>(ClaimSwitch.class, new ClaimSwitch(claims::state));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    DurableLauncher hyphaDurableLauncher(ObjectProvider<ManagedRuntime> runtime, DurableStoreChoice store) {
+        return () -> store.launch(runtime.getObject());
+    }
+
+    /// A test may replace the runtime with a mock.
+    @Bean
     ManagedDurable hyphaManagedDurable(
-            DurableLauncher launcher, ManagedRuntime runtime, ConfigurableListableBeanFactory beans) {
-        return new ManagedDurable(launcher, runtime, () -> DeclaredSchedule.of(beans));
+            DurableLauncher launcher,
+            ObjectProvider<ManagedRuntime> runtime,
+            DurableStoreChoice store,
+            ConfigurableListableBeanFactory beans) {
+        return new ManagedDurable(launcher, runtime, store, () -> DeclaredSchedule.of(beans));
     }
 
     @Bean

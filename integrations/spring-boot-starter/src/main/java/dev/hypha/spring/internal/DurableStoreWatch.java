@@ -1,7 +1,7 @@
 package dev.hypha.spring.internal;
 
-import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.ApplicationSchedules;
 import dev.hypha.durable.internal.DurableHooks;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.OnceLog;
@@ -19,20 +19,27 @@ final class DurableStoreWatch {
     private static final Duration PERIOD = Duration.ofSeconds(2);
 
     private final ManagedRuntime runtime;
-    private final Durable durable;
+    private final DurableStoreChoice store;
+    private final ApplicationSchedules schedules;
     private final List<DeclaredSchedule> unstored;
+
+    /// Those of the last look. Another application may have stored the same name at that moment.
+    private final List<DeclaredSchedule> unconfirmed = new ArrayList<>();
+
     private final CountDownLatch looked = new CountDownLatch(1);
     private final OnceLog warnings = new OnceLog(HyphaRuntime.class);
+    private boolean hasComparedStore;
 
-    private DurableStoreWatch(ManagedRuntime runtime, Durable durable, List<DeclaredSchedule> schedules) {
+    private DurableStoreWatch(ManagedRuntime runtime, DurableStoreChoice store, List<DeclaredSchedule> declared) {
         this.runtime = runtime;
-        this.durable = durable;
-        this.unstored = new ArrayList<>(schedules);
+        this.store = store;
+        this.schedules = new ApplicationSchedules(runtime, store.application());
+        this.unstored = new ArrayList<>(declared);
     }
 
     /// Waits a moment for the first answer, so that a wrong set-up never counts as ready.
-    static BackgroundLoop start(ManagedRuntime runtime, Durable durable, List<DeclaredSchedule> schedules) {
-        DurableStoreWatch watch = new DurableStoreWatch(runtime, durable, schedules);
+    static BackgroundLoop start(ManagedRuntime runtime, DurableStoreChoice store, List<DeclaredSchedule> declared) {
+        DurableStoreWatch watch = new DurableStoreWatch(runtime, store, declared);
         BackgroundLoop loop = new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-durable-health"), watch::look)
                 .startAfter(Duration.ZERO);
         try {
@@ -44,13 +51,24 @@ final class DurableStoreWatch {
     }
 
     private Duration look() {
+        Optional<DurableException> problem = DurableHooks.storeProblem(runtime);
         // An application with another kind of database may have the library, and never use it.
-        Optional<DurableException> problem =
-                DurableHooks.storeProblem(runtime).filter(it -> !DurableHooks.isOfOtherDatabase(it));
-        runtime.reportStore(
-                problem.map(it -> new ManagedRuntime.StoreProblem(String.valueOf(it.getMessage()), isOfSetUp(it))));
-        if (problem.isEmpty()) {
-            unstored.removeIf(this::tryToStore);
+        runtime.reportStore(problem.filter(it -> !DurableHooks.isOfOtherDatabase(it))
+                .map(it -> new ManagedRuntime.StoreProblem(String.valueOf(it.getMessage()), isOfSetUp(it))));
+        if (problem.isEmpty() && !hasComparedStore) {
+            hasComparedStore = true;
+            store.warnIfTransactionsAreNotJoined(runtime);
+        }
+        if (problem.filter(it -> !DurableHooks.isOfOtherDatabase(it)).isEmpty()) {
+            unconfirmed.removeIf(each -> attempt(each, () -> {
+                if (each.isReplacedIn(schedules)) {
+                    unstored.add(each);
+                }
+            }));
+            unstored.removeIf(each -> attempt(each, () -> {
+                each.storeIn(schedules);
+                unconfirmed.add(each);
+            }));
         }
         looked.countDown();
         return PERIOD;
@@ -62,9 +80,9 @@ final class DurableStoreWatch {
                         && String.valueOf(cause.getSQLState()).matches("42501|42P01|3F000"));
     }
 
-    private boolean tryToStore(DeclaredSchedule schedule) {
+    private boolean attempt(DeclaredSchedule schedule, Runnable request) {
         try {
-            schedule.storeIn(durable);
+            request.run();
             return true;
         } catch (DurableException e) {
             warnings.warn(

@@ -3,25 +3,29 @@ package dev.hypha.spring.internal;
 import dev.hypha.durable.Durable;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spring.HyphaRuntime;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /// Opens the store right after the node has started, or when a call that arrives earlier needs it.
 final class ManagedDurable implements SmartLifecycle {
     private final DurableLauncher launcher;
-    private final ManagedRuntime runtime;
+    private final ObjectProvider<ManagedRuntime> runtime;
+    private final DurableStoreChoice store;
     private final Supplier<List<DeclaredSchedule>> schedules;
     private volatile @Nullable Durable durable;
     private volatile @Nullable BackgroundLoop watch;
     private boolean wasStarted;
 
-    ManagedDurable(DurableLauncher launcher, ManagedRuntime runtime, Supplier<List<DeclaredSchedule>> schedules) {
+    ManagedDurable(
+            DurableLauncher launcher,
+            ObjectProvider<ManagedRuntime> runtime,
+            DurableStoreChoice store,
+            Supplier<List<DeclaredSchedule>> schedules) {
+        this.store = store;
         this.runtime = runtime;
         this.schedules = schedules;
         this.launcher = launcher;
@@ -40,19 +44,8 @@ final class ManagedDurable implements SmartLifecycle {
     }
 
     /// The bean, which exists before the node does.
-    @SuppressWarnings("ReferenceEquality") // it implements equals
     Durable standIn() {
-        return (Durable) Proxy.newProxyInstance(
-                Durable.class.getClassLoader(), new Class<?>[] {Durable.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("equals")) {
-                        return proxy == arguments[0];
-                    }
-                    try {
-                        return method.invoke(method.getDeclaringClass() == Object.class ? this : launched(), arguments);
-                    } catch (InvocationTargetException e) {
-                        throw Objects.requireNonNull(e.getCause());
-                    }
-                });
+        return StandIn.of(Durable.class, this::launched);
     }
 
     @Override
@@ -62,7 +55,10 @@ final class ManagedDurable implements SmartLifecycle {
         }
         wasStarted = true;
         List<DeclaredSchedule> declared = schedules.get();
-        watch = DurableStoreWatch.start(runtime, launched(), declared);
+        runtime.ifAvailable(node -> {
+            var _ = launched();
+            watch = DurableStoreWatch.start(node, store, declared);
+        });
     }
 
     /// The store closes with the node, after its drain.

@@ -1,5 +1,6 @@
 package dev.hypha.spring.internal;
 
+import dev.hypha.ContextPropagator;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.local.LocalRuntimeBuilder;
@@ -11,7 +12,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/// The beans that a node uses: listeners, setups, and the objects of functions. It looks them up when the node starts,
+/// The beans that a node uses: listeners, setups, propagators, and the objects of functions. It looks them up when the
+/// node starts,
 /// so they may depend on the runtime.
 public final class NodeBeans {
     private final ConfigurableListableBeanFactory beans;
@@ -32,6 +34,8 @@ public final class NodeBeans {
     /// Gives the beans to a node of a cluster.
     public void addTo(ClusterRuntimeBuilder node, boolean runsCalls) {
         all(RuntimeListener.class).forEach(node::listener);
+        all(ContextPropagator.class).forEach(node::propagating);
+        all(NodeBinding.class).forEach(each -> each.addTo(node));
         if (runsCalls) {
             all(NodeSetup.class).forEach(node::setup);
             functionBeans.obtain().forEach(each -> each.bindTo(node));
@@ -43,6 +47,8 @@ public final class NodeBeans {
     /// Gives the beans to all nodes of a local runtime.
     public void addTo(LocalRuntimeBuilder runtime) {
         all(RuntimeListener.class).forEach(runtime::listener);
+        all(ContextPropagator.class).forEach(runtime::propagating);
+        all(NodeBinding.class).forEach(each -> each.addTo(runtime));
         all(NodeSetup.class).forEach(runtime::setup);
         functionBeans.obtain().forEach(each -> each.bindTo(runtime));
         runtime.bind(FunctionInterceptor.class, new BeanInterceptor(functionBeans.obtain()));

@@ -12,13 +12,12 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 final class PropertyNames {
     static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("hypha");
 
+    private static final List<String> OF_THE_STARTER = List.of(
+            "enabled", "fail-fast", "ready-timeout", "use-data-source", "join-transactions", "test.nodes", "test.seed");
     private static final Map<String, ConfigValues.Shape> KEYS = ConfigValues.keys();
 
     static {
-        for (String ofTheStarter :
-                List.of("enabled", "fail-fast", "ready-timeout", "use-data-source", "test.nodes", "test.seed")) {
-            KEYS.put(ofTheStarter, ConfigValues.Shape.SINGLE);
-        }
+        OF_THE_STARTER.forEach(key -> KEYS.put(key, ConfigValues.Shape.SINGLE));
     }
 
     private PropertyNames() {}
@@ -53,8 +52,7 @@ final class PropertyNames {
         Map<String, String> others = new HashMap<>();
         variables.forEach((name, value) -> {
             if (name.regionMatches(true, 0, "HYPHA_", 0, "HYPHA_".length())
-                    && !name.equals("HYPHA_FAIL_FAST")
-                    && !name.equals("HYPHA_READY_TIMEOUT")
+                    && OF_THE_STARTER.stream().noneMatch(key -> name.equalsIgnoreCase("HYPHA_" + key.replace('-', '_')))
                     && !isKnown(ConfigurationPropertyName.adapt(
                             name.toLowerCase(Locale.ROOT).replaceFirst("_(\\d+)_?$", "[$1]"), '_'))) {
                 others.put(name, value.toString());

@@ -50,7 +50,7 @@ final class PropertyReader {
             }
         });
         if (!given.contains("mode") && given.stream().noneMatch(OF_A_CLUSTER.asMatchPredicate())) {
-            values.put("mode", "local", "the default");
+            values.localByDefault();
         }
         if (!given.contains("application-version")) {
             first(ConfigurationPropertyName.of("spring.application.version"))

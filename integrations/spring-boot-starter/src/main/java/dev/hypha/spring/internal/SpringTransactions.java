@@ -14,11 +14,16 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 record SpringTransactions(DataSource source) implements DurableOptions.Transactions {
     /// The options for a store in the application's database.
     static DurableOptions optionsFor(DataSource given) {
+        SpringTransactions transactions = of(given);
+        return DurableOptions.dataSource(transactions.source).joining(transactions);
+    }
+
+    static SpringTransactions of(DataSource given) {
         // Workers need connections of their own, which this proxy would not give them.
-        DataSource source = given instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : given;
-        return DurableOptions.dataSource(source).joining(new SpringTransactions(source));
+        return new SpringTransactions(
+                given instanceof TransactionAwareDataSourceProxy proxy
+                        ? Objects.requireNonNull(proxy.getTargetDataSource())
+                        : given);
     }
 
     /// Code that runs after the commit still has the connection, but nothing would commit what it writes there.

@@ -26,7 +26,7 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
-/// Decides how long the calls of other nodes wait: until the application's runners have returned.
+/// Decides how long the calls of other nodes and stored calls wait: until the application's runners have returned.
 ///
 /// A runner may never return, so there is a timeout. And a runner may wait for a call that cannot end before this node
 /// takes calls. So the hold also ends if this node and another one wait for each other.
@@ -53,6 +53,24 @@ public final class StartHold implements ApplicationListener<AvailabilityChangeEv
 
     boolean isHolding() {
         return over.getCount() > 0;
+    }
+
+    /// Whether it still holds. It ends the hold at its timeout, also if there is no thread of [#release].
+    public synchronized boolean isHoldingSince(long nanos) {
+        if (isHolding() && isLate(nanos)) {
+            over.countDown();
+            LOG.warn("HYP-BOOT-007 durable calls and stream jobs start before the application is ready: {}", whyLate());
+        }
+        return isHolding();
+    }
+
+    private boolean isLate(long startNanos) {
+        return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0;
+    }
+
+    private String whyLate() {
+        return "its runners have not returned within " + timeout.toMillis()
+                + " ms; raise hypha.ready-timeout, or set it to 0s if a runner never returns";
     }
 
     @Override
@@ -86,9 +104,8 @@ public final class StartHold implements ApplicationListener<AvailabilityChangeEv
         long start = System.nanoTime();
         int looksAtACycle = 0;
         while (!over.await(LOOK.toNanos(), TimeUnit.NANOSECONDS)) {
-            if (Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) >= 0) {
-                return Optional.of("its runners have not returned within " + timeout.toMillis()
-                        + " ms; raise hypha.ready-timeout, or set it to 0s if a runner never returns");
+            if (isLate(start)) {
+                return Optional.of(whyLate());
             }
             Set<NodeId> awaited = Set.copyOf(awaitedNodes.values());
             Optional<NodeId> other =
