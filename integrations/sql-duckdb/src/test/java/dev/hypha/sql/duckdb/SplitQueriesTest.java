@@ -53,7 +53,7 @@ class SplitQueriesTest {
     static void start() throws IOException, SQLException {
         nodes = Nodes.start(
                 folder,
-                List.of("a", "b", "lone", "mixed", "wide", "drift", "prices", "nowhere"),
+                List.of("a", "b", "lone", "mixed", "wide", "drift", "prices", "days", "nowhere"),
                 ", same-on-all: {rates: '"
                         + Files.writeString(folder.resolve("rates.csv"), "currency,rate\nEUR,1\nUSD,2\n") + "'}",
                 (_, _) -> {});
@@ -71,6 +71,21 @@ class SplitQueriesTest {
     @AfterAll
     static void stop() {
         nodes.close();
+    }
+
+    @Test
+    void theDatesOfAllWorkersAreReadInOneOrder() throws IOException, InterruptedException {
+        Files.writeString(nodes.file(1, "days/a.csv"), "day,n\n03/04/2026,1\n");
+        Files.writeString(nodes.file(2, "days/b.jsonl"), "{\"day\": \"14/05/2026\", \"n\": 2}\n");
+        Files.writeString(nodes.file(3, "days/c.csv"), "day,n\n2026-04-30,4\n");
+        String query = "select month(day), sum(n) from days where day > date '2026-04-01' group by 1 order by 1";
+
+        assertEquals("4 5; 5 2", rows(sql, query));
+        assertEquals("2026-04-30", rows(sql, "select day::date from days where n = 4"));
+        assertEquals("2026-04-03", rows(sql, "select day::date from days where n = 1"));
+
+        Files.writeString(nodes.file(3, "days/d.csv"), "day,n\n05/14/2026,8\n");
+        assertFails(Kind.WRONG, sql, query, "'14/05/2026' and '05/14/2026'", "time-pattern");
     }
 
     @Test

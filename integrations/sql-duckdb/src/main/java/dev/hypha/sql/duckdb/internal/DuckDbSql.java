@@ -9,9 +9,6 @@ import dev.hypha.sql.SqlException;
 import dev.hypha.sql.SqlReport;
 import dev.hypha.sql.SqlResult;
 import dev.hypha.sql.duckdb.internal.files.Engines;
-import dev.hypha.sql.duckdb.internal.plan.ParsedQuery;
-import dev.hypha.sql.duckdb.internal.process.Session;
-import dev.hypha.sql.internal.Deadline;
 import dev.hypha.sql.spi.Requester;
 import dev.hypha.sql.spi.Table;
 import java.time.Duration;
@@ -21,7 +18,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +25,6 @@ import org.jspecify.annotations.Nullable;
 record DuckDbSql(Engines engines, Terms terms) implements Sql {
     private static final long RESULT_BYTES_MAX =
             Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
-
-    /// The failures that a partition can cause without giving a row.
-    private static final Set<SqlException.Kind> OF_OTHER_PARTITIONS =
-            Set.of(SqlException.Kind.WRONG, SqlException.Kind.FILE, SqlException.Kind.TOO_LARGE);
 
     /// About what an object and the reference to it take.
     private static final int OBJECT_BYTES = 32;
@@ -79,31 +71,7 @@ record DuckDbSql(Engines engines, Terms terms) implements Sql {
     @Override
     public SqlReport stream(String text, List<? extends @Nullable Object> parameters, RowReceiver receiver)
             throws InterruptedException {
-        List<@Nullable Object> values = Parameters.of(parameters);
-        Deadline deadline = Deadline.in(terms.within);
-        SqlException failure;
-        try (Session session = engines.forQueries().borrow(deadline, terms.progress);
-                QueryTables tables = new QueryTables(engines, terms, session, Optional.empty())) {
-            QueryRun run = new QueryRun(session, tables, ParsedQuery.of(session, text, values));
-            try {
-                return run.run(terms, receiver);
-            } catch (SqlException e) {
-                if (!OF_OTHER_PARTITIONS.contains(e.kind()) || !tables.mayGuess() || run.hasBegunResult()) {
-                    throw e;
-                }
-                failure = e;
-            }
-        }
-        // A partition that the query does not need may have given a column a type with which it fails.
-        Optional<String> reason =
-                Optional.of(failure.reason().lines().findFirst().orElse(""));
-        try (Session session = engines.forQueries().borrow(deadline, terms.progress);
-                QueryTables tables = new QueryTables(engines, terms, session, reason)) {
-            return new QueryRun(session, tables, ParsedQuery.of(session, text, values)).run(terms, receiver);
-        } catch (SqlException e) {
-            // Only the first error knows all columns. A table that was too large says nothing about the query.
-            throw e.kind() == SqlException.Kind.WRONG && failure.kind() == e.kind() ? failure : e;
-        }
+        return new QueryAttempts(engines, terms, text, Parameters.of(parameters), receiver).run();
     }
 
     private Sql changing(Consumer<Terms> change) {

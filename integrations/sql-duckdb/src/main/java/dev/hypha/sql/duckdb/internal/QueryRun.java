@@ -20,6 +20,7 @@ import dev.hypha.sql.internal.ScanRequest;
 import dev.hypha.sql.internal.StateReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -32,6 +33,7 @@ final class QueryRun {
     private final ParsedQuery query;
     private final Splitter splitter;
     private final ReportDraft report;
+    private final Map<String, List<Column>> columnsByTable = new LinkedHashMap<>();
     private int filled;
     private boolean hasBegunResult;
 
@@ -53,6 +55,7 @@ final class QueryRun {
 
     private SqlReport answer(Terms terms, RowReceiver receiver) throws InterruptedException {
         Map<String, Source> sources = tables.of(query);
+        sources.forEach((name, source) -> columnsByTable.put(name, source.columns()));
         createViews(sources);
         List<Column> result = List.of();
         if (!query.isDescription()
@@ -69,8 +72,14 @@ final class QueryRun {
         long begun = System.nanoTime();
         Renaming counted = new Renaming(result, receiver);
         boolean truncated = session.stream(rest, terms.rowsMax, counted);
+        counted.requireBegun();
         report.step(ReportDraft.HERE, rest.sql().strip(), counted.rows, 0, begun);
         return report.report(truncated);
+    }
+
+    /// The columns of its tables; none if one of these could not be opened.
+    Map<String, List<Column>> columns() {
+        return columnsByTable;
     }
 
     boolean hasBegunResult() {
@@ -106,7 +115,7 @@ final class QueryRun {
         }
     }
 
-    private static String view(String name, String select) {
+    static String view(String name, String select) {
         return "CREATE OR REPLACE VIEW " + SqlText.name(name) + " AS " + select;
     }
 
@@ -171,9 +180,10 @@ final class QueryRun {
         }
     }
 
-    /// Gives the columns the names that they have in the query as it was written, and counts the rows.
+    /// Gives the columns the names that they have in the query as it was written, and counts the rows. The result
+    /// begins with its first row, so that a query that fails before it can be tried again.
     private final class Renaming implements RowReceiver {
-        private final List<Column> written;
+        private List<Column> written;
         private final RowReceiver receiver;
         private long rows;
 
@@ -184,12 +194,19 @@ final class QueryRun {
 
         @Override
         public void begin(List<Column> columns) {
-            hasBegunResult = true;
-            receiver.begin(written.isEmpty() ? columns : written);
+            written = written.isEmpty() ? columns : written;
+        }
+
+        void requireBegun() {
+            if (!hasBegunResult) {
+                hasBegunResult = true;
+                receiver.begin(written);
+            }
         }
 
         @Override
         public void accept(List<@Nullable Object> values) {
+            requireBegun();
             rows++;
             receiver.accept(values);
         }

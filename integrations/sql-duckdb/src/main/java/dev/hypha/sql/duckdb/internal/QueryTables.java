@@ -6,6 +6,7 @@ import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.files.ClusterFiles;
 import dev.hypha.sql.duckdb.internal.files.ColumnUse;
+import dev.hypha.sql.duckdb.internal.files.DateColumns;
 import dev.hypha.sql.duckdb.internal.files.Demand;
 import dev.hypha.sql.duckdb.internal.files.Engines;
 import dev.hypha.sql.duckdb.internal.files.LocalTables;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ final class QueryTables implements AutoCloseable {
     private final Terms terms;
     private final Session session;
     private final Optional<String> failure;
+    private final Function<String, DateColumns> dates;
     private final ReportDraft report = new ReportDraft();
     private final Optional<QueryCalls> calls;
     private final List<LocalTables.Lease> leases = new ArrayList<>();
@@ -45,7 +48,14 @@ final class QueryTables implements AutoCloseable {
     private boolean mayGuess;
 
     /// @param failure see [Demand#failure]
-    QueryTables(Engines engines, Terms terms, Session session, Optional<String> failure) {
+    /// @param dates by the name of a table
+    QueryTables(
+            Engines engines,
+            Terms terms,
+            Session session,
+            Optional<String> failure,
+            Function<String, DateColumns> dates) {
+        this.dates = dates;
         this.failure = failure;
         this.engines = engines;
         this.terms = terms;
@@ -106,10 +116,13 @@ final class QueryTables implements AutoCloseable {
             Session.Statement query,
             Predicate<String> isOrdered)
             throws InterruptedException {
-        Demand alone = new Demand(ColumnUse.of(used), Optional.of(query), failure, true);
+        DateColumns ofTable = dates.apply(name);
+        // The query's conditions would choose partitions by the types that it no longer has.
+        Demand alone =
+                new Demand(ColumnUse.of(used), Optional.of(query).filter(_ -> !ofTable.changesTypes()), failure, true);
         @Nullable FileTable given = terms.files.get(name);
         if (given != null) {
-            return Optional.of(open(given, alone, isOrdered));
+            return Optional.of(open(given, alone, isOrdered, ofTable));
         } else if (StateTables.CATALOGUE.contains(name)) {
             return Optional.of(new Source.Catalogue(CatalogueRows.columnsOf(name)));
         }
@@ -133,14 +146,15 @@ final class QueryTables implements AutoCloseable {
             TableRights.denial(calls().users(), name).ifPresent(why -> {
                 throw QueryCalls.denied(name, why);
             });
-            return Optional.of(open(own, alone, isOrdered));
+            return Optional.of(open(own, alone, isOrdered, ofTable));
         }
         session.report(new Progress(0, 0, "waiting for the columns of " + name));
         Demand demand = new Demand(alone.use(), alone.query(), failure, isSame || holders.size() == 1);
-        return Optional.of(new Source.Remote(all.describe(session, name, demand, isOrdered)));
+        return Optional.of(new Source.Remote(all.describe(session, name, demand, isOrdered, ofTable)));
     }
 
-    private Source open(FileTable table, Demand demand, Predicate<String> isOrdered) throws InterruptedException {
+    private Source open(FileTable table, Demand demand, Predicate<String> isOrdered, DateColumns ofTable)
+            throws InterruptedException {
         LocalTables.Lease described;
         try {
             described = engines.tables().open(table, demand, () -> session);
@@ -151,7 +165,7 @@ final class QueryTables implements AutoCloseable {
         leases.add(described);
         mayGuess |= described.mayGuess();
         described.guess().ifPresent(report::explainErrors);
-        List<TableColumn> common = TableTypes.decide(session, List.of(described.facts()), isOrdered, report);
+        List<TableColumn> common = TableTypes.decide(session, List.of(described.facts()), isOrdered, ofTable, report);
         leases.add(engines.tables().reopen(table, described, demand.use().withTypes(common), session));
         return new Source.Local(leases.getLast().table(), common);
     }

@@ -82,6 +82,8 @@ final class Errors {
     }
 
     private static List<Object> parts(Kind kind, String message, long position) {
-        return List.of(kind.name(), message.length() > 4_000 ? message.substring(0, 4_000) + "..." : message, position);
+        // DuckDB indents its lists with tabs, and ends them with a line end.
+        String plain = message.replace("\n\t", "\n  ").stripTrailing();
+        return List.of(kind.name(), plain.length() > 4_000 ? plain.substring(0, 4_000) + "..." : plain, position);
     }
 }

@@ -161,7 +161,7 @@ public final class ClusterFiles {
     /// Asks the holders of a table for its columns. They read text files that are new to them.
     ///
     /// @param isOrdered see [TableTypes#decide]
-    public Spread describe(Session session, String table, Demand demand, Predicate<String> isOrdered)
+    public Spread describe(Session session, String table, Demand demand, Predicate<String> isOrdered, DateColumns dates)
             throws InterruptedException {
         List<NodeId> spares = new ArrayList<>(holders(table));
         boolean isSame = isSameOnAll(table);
@@ -195,7 +195,7 @@ public final class ClusterFiles {
             (description.lacksFiles() ? onlyDeclared : facts).add(known);
         });
         facts.addAll(onlyDeclared); // the files decide on the order of columns
-        List<TableColumn> columns = TableTypes.decide(session, facts, isOrdered, report);
+        List<TableColumn> columns = TableTypes.decide(session, facts, isOrdered, dates, report);
         noteSharedFiles(table, answers.answered());
         if (columns.stream().anyMatch(each -> each.type().contains(";"))) {
             throw SqlException.Kind.FILE.because(
@@ -223,13 +223,15 @@ public final class ClusterFiles {
     /// A worker of the fifth release guesses as soon as it knows the query, so it learns that only in a second attempt.
     private static Call<FileFunctions.Description> question(FileFunctions.Listing worker, String table, Demand demand) {
         Optional<Set<String>> used = demand.use().names();
-        Session.Statement query = demand.query().orElseThrow();
-        byte[] parameters = Values.bytesOf(query.parameters());
-        if (worker.prunesExactly()) {
-            return FileFunctionsCalls.preparePartitions(
-                    table, used, query.sql(), parameters, demand.failure(), demand.isAlone());
-        } else if (worker.prunes() && demand.failure().isPresent()) {
-            return FileFunctionsCalls.prepareQuery(table, used, query.sql(), parameters);
+        if (demand.query().isPresent()) {
+            Session.Statement query = demand.query().get();
+            byte[] parameters = Values.bytesOf(query.parameters());
+            if (worker.prunesExactly()) {
+                return FileFunctionsCalls.preparePartitions(
+                        table, used, query.sql(), parameters, demand.failure(), demand.isAlone());
+            } else if (worker.prunes() && demand.failure().isPresent()) {
+                return FileFunctionsCalls.prepareQuery(table, used, query.sql(), parameters);
+            }
         }
         return worker.prepares() ? FileFunctionsCalls.prepare(table, used) : FileFunctionsCalls.columns(table);
     }

@@ -127,6 +127,20 @@ final class ColumnDecision {
                         + "; declare its type, or varchar if that is meant");
     }
 
+    /// Whether it may hold dates such as `14.03.2026`, to judge by its first words and by how its cells look.
+    boolean mayHaveWrittenDates() {
+        List<ColumnFacts> worded = parts.stream()
+                .filter(each -> each.example(Trait.WORD).isPresent())
+                .toList();
+        return (guessed.isEmpty() || guessed.size() == parts.size())
+                && worded.stream()
+                        .anyMatch(each -> each.counts().typed()
+                                        >= Math.max(1, each.counts().words())
+                                || each.example(Trait.WORD)
+                                        .flatMap(it -> DateForm.of(it.value()))
+                                        .isPresent());
+    }
+
     /// Warns of strings of JSON that are all digits. Most are ids, so this matters only to a query that orders them.
     Optional<String> quotedNumbers() {
         if (!has(Trait.QUOTED_DIGITS) || has(Trait.WORD) || whyText().isPresent() || counts().typed() == 0) {

@@ -14,17 +14,24 @@ import java.util.stream.Collectors;
 /// @param names in lower case, among which are all columns that it uses; empty if it may use any
 /// @param columns those of the whole table; none until all files of all nodes have been described
 /// @param signs see [TableColumn#signs], by the names in lower case
-public record ColumnUse(Optional<Set<String>> names, List<Column> columns, Map<String, Map<String, String>> signs) {
+/// @param dateFormats see [TableColumn#dateFormats], by the same names
+public record ColumnUse(
+        Optional<Set<String>> names,
+        List<Column> columns,
+        Map<String, Map<String, String>> signs,
+        Map<String, List<String>> dateFormats) {
     /// Before the types are known.
     public static ColumnUse of(Optional<Set<String>> names) {
-        return new ColumnUse(names, List.of(), Map.of());
+        return new ColumnUse(names, List.of(), Map.of(), Map.of());
     }
 
     public ColumnUse withTypes(List<TableColumn> common) {
         return new ColumnUse(
                 names,
                 common.stream().map(TableColumn::column).toList(),
-                common.stream().collect(Collectors.toMap(TableColumn::key, TableColumn::signs, (first, _) -> first)));
+                common.stream().collect(Collectors.toMap(TableColumn::key, TableColumn::signs, (first, _) -> first)),
+                common.stream()
+                        .collect(Collectors.toMap(TableColumn::key, TableColumn::dateFormats, (first, _) -> first)));
     }
 
     /// Gives the column of a file the decimal sign of its table.

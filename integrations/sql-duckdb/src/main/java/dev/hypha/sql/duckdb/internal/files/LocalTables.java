@@ -178,7 +178,9 @@ public final class LocalTables {
         try (Lease lease =
                 fetch(table, Extent.SAMPLES, samples, ColumnUse.of(Optional.of(Set.of())), sessions, Pace.none())) {
             Map<String, String> decided = use.types();
-            return TableTypes.decide(sessions.get(), List.of(lease.facts()), _ -> false, new ReportDraft()).stream()
+            return TableTypes.decide(
+                            sessions.get(), List.of(lease.facts()), _ -> false, new DateColumns(), new ReportDraft())
+                    .stream()
                     .map(each ->
                             new TableColumn(each.name(), decided.getOrDefault(each.key(), each.type()), each.guessed()))
                     .toList();

@@ -1,6 +1,7 @@
 package dev.hypha.sql.duckdb.internal.files;
 
 import dev.hypha.sql.Column;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -12,13 +13,25 @@ import java.util.regex.Pattern;
 /// @param guessed whether the type is neither declared nor from a Parquet file
 /// @param lacksOffset whether times without an offset were taken as UTC
 /// @param signs the decimal sign of the text files with each separator; other files have their own
-public record TableColumn(String name, String type, boolean guessed, boolean lacksOffset, Map<String, String> signs) {
+/// @param dateFormats those of [DateForm] in which text files may write its dates, beside ISO
+public record TableColumn(
+        String name,
+        String type,
+        boolean guessed,
+        boolean lacksOffset,
+        Map<String, String> signs,
+        List<String> dateFormats) {
     private static final Pattern WHOLE = Pattern.compile("U?(TINYINT|SMALLINT|INTEGER|BIGINT|HUGEINT)");
     private static final Pattern NUMBER = Pattern.compile(WHOLE + "|FLOAT|DOUBLE|DECIMAL\\(\\d+,(\\d+)\\)");
     private static final Pattern TIME = Pattern.compile("DATE|TIMESTAMP[A-Z_ ]*");
 
     public TableColumn {
         signs = Objects.requireNonNullElse(signs, Map.of()); // older releases send none
+        dateFormats = Objects.requireNonNullElse(dateFormats, List.of());
+    }
+
+    public TableColumn(String name, String type, boolean guessed, boolean lacksOffset, Map<String, String> signs) {
+        this(name, type, guessed, lacksOffset, signs, List.of());
     }
 
     public TableColumn(String name, String type, boolean guessed) {
@@ -26,7 +39,7 @@ public record TableColumn(String name, String type, boolean guessed, boolean lac
     }
 
     TableColumn withSigns(Map<String, String> decided) {
-        return new TableColumn(name, type, guessed, lacksOffset, decided);
+        return new TableColumn(name, type, guessed, lacksOffset, decided, dateFormats);
     }
 
     String key() {
@@ -42,6 +55,10 @@ public record TableColumn(String name, String type, boolean guessed, boolean lac
         return WHOLE.matcher(type).matches();
     }
 
+    static boolean isTime(String type) {
+        return TIME.matcher(type).matches();
+    }
+
     static boolean isNumber(String type) {
         return NUMBER.matcher(type).matches();
     }
@@ -51,7 +68,7 @@ public record TableColumn(String name, String type, boolean guessed, boolean lac
     static String common(String one, String other) {
         if (one.equals(other) || one.isEmpty() || other.isEmpty()) {
             return one.isEmpty() ? other : one;
-        } else if (TIME.matcher(one).matches() && TIME.matcher(other).matches()) {
+        } else if (isTime(one) && isTime(other)) {
             return "TIMESTAMP WITH TIME ZONE";
         } else if (!isNumber(one) || !isNumber(other)) {
             return "VARCHAR";

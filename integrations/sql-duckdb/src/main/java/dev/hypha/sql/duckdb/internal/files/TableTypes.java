@@ -33,12 +33,15 @@ public final class TableTypes {
     /// Returns the columns of a table, and reports its notes.
     ///
     /// @param isOrdered whether the query depends on the order of a column's values
+    /// @param dates learns which columns may hold dates in other forms than ISO, and may give them other types
     public static List<TableColumn> decide(
-            Session session, List<TableFacts> nodes, Predicate<String> isOrdered, ReportDraft report)
+            Session session, List<TableFacts> nodes, Predicate<String> isOrdered, DateColumns dates, ReportDraft report)
             throws InterruptedException {
         nodes.forEach(each -> each.notes().forEach(report::note));
         TableTypes table = new TableTypes(nodes, false);
-        List<TableColumn> columns = CommonTypes.of(session, table.parts(), report::noteOn);
+        List<TableColumn> columns = CommonTypes.of(session, table.parts(), report::noteOn).stream()
+                .map(each -> table.withDates(each, dates, report))
+                .toList();
         table.notes(columns, report::explainErrorsOf).forEach(report::note);
         for (TableColumn column : columns) {
             table.textOf(column)
@@ -58,6 +61,20 @@ public final class TableTypes {
                         .map(it -> each.withSigns(it.sharedSigns()))
                         .orElse(each))
                 .toList();
+    }
+
+    private TableColumn withDates(TableColumn column, DateColumns dates, ReportDraft report) {
+        // Only the texts of text files are read with formats.
+        if (textOf(column).filter(ColumnDecision::mayHaveWrittenDates).isEmpty()
+                || !(column.guessed() ? column.type().equals("VARCHAR") : TableColumn.isTime(column.type()))
+                || nodes.stream()
+                        .flatMap(each -> each.stored().stream())
+                        .anyMatch(each -> each.key().equals(column.key()) && !TableColumn.isTime(each.type()))) {
+            return column;
+        }
+        DateColumns.Reading reading = dates.readingOf(column);
+        reading.note().ifPresent(note -> report.noteOn(column.name(), note));
+        return reading.column();
     }
 
     /// Decides for one worker, because a node of an older release reads no facts, and sends no signs back.

@@ -70,7 +70,19 @@ record TableView(FileTable table, ColumnUse use, Optional<String> node) {
         return select((key, column) -> Optional.ofNullable(own.get(key))
                 // DuckDB may compute an unused column, whose bad values must not end the query.
                 .filter(it -> use.includes(key) || it.converts(column.type()))
-                .map(it -> parsed.contains(key) ? SqlText.name(key) : it.as(checked(column))));
+                .map(it -> parsed.contains(key) ? SqlText.name(key) : it.as(checked(column), dateFormats(key))));
+    }
+
+    /// The option `time-pattern` alone decides on a declared column, and no other is read against its order.
+    private List<String> dateFormats(String key) {
+        List<String> formats = use.dateFormats().getOrDefault(key, List.of());
+        String pattern = table.options().getOrDefault("time-pattern", "");
+        return !pattern.isEmpty()
+                        && table.columns().stream().anyMatch(each -> each.name().equalsIgnoreCase(key))
+                ? List.of()
+                : formats.stream()
+                        .filter(each -> !DateForm.contradicts(each, pattern))
+                        .toList();
     }
 
     private String select(BiFunction<String, Column, Optional<String>> value) {

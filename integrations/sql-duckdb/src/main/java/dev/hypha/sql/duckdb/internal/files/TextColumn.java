@@ -33,24 +33,43 @@ record TextColumn(List<FileColumn> parts) {
     /// It calls `error` only if it must. DuckDB takes that function for volatile, and then stores the cross product
     /// of the tables that a correlated subquery refers to, instead of joining them. A failing cast is no
     /// substitute, because DuckDB may move it before the condition that leaves a bad row out.
-    String as(String type) {
+    ///
+    /// @param dateFormats see [TableColumn#dateFormats]
+    String as(String type, List<String> dateFormats) {
         if (type.equals("VARCHAR")) {
             return text();
         }
         if (converts(type)) {
             return "CAST(nullif(" + normalized(type) + ", '') AS " + type + ")";
         }
+        if (dateFormats.isEmpty()) {
+            return checked(
+                    type,
+                    fits(type),
+                    "set the option '" + (TableColumn.isTime(type) ? "time-pattern" : "null")
+                            + "', or declare another type");
+        }
+        // A cast would also read `infinity` and `epoch`.
+        String isIso = "(" + fits(type) + ") AND coalesce(regexp_matches(" + text() + ", '^$|^[0-9]{4}-'), true)";
+        return "coalesce(" + DateForm.reading(text(), dateFormats, type) + ", "
+                + checked(
+                        type,
+                        isIso,
+                        "name it in the option 'null', or declare the column and set the option 'time-pattern'")
+                + ")";
+    }
+
+    private String checked(String type, String condition, String remedies) {
         String complaint =
                 "concat('" + SqlException.Kind.FILE.code() + " line ', " + TextSource.LINE + ", ' of ', "
                         + TextSource.FILE + ", "
                         + SqlText.literal(" cannot be read: the column "
                                 + parts.getFirst().name() + " has '") + ", left(" + text() + ", 80), "
-                        + SqlText.literal("', which is no " + type + "; correct it, set the option '"
-                                + (isTime(type) ? "time-pattern" : "null") + "', or declare another type")
+                        + SqlText.literal("', which is no " + type + "; correct it, " + remedies)
                         + ")";
         // The driver garbles and cuts off a message with a character of four bytes, such as an emoji.
         complaint = "regexp_replace(" + complaint + ", '[\\x{10000}-\\x{10FFFF}]', '?', 'g')";
-        return "CASE WHEN " + fits(type) + " THEN TRY_CAST(nullif(" + normalized(type) + ", '') AS " + type
+        return "CASE WHEN " + condition + " THEN TRY_CAST(nullif(" + normalized(type) + ", '') AS " + type
                 + ") ELSE error(" + complaint + ") END";
     }
 
@@ -62,7 +81,7 @@ record TextColumn(List<FileColumn> parts) {
             fits += " AND regexp_full_match(" + bare + ", "
                     + bySign(SqlText.literal(FileColumn.WITH_POINT), SqlText.literal(FileColumn.WITH_COMMA)) + ")"
                     + (TableColumn.isWhole(type) ? " AND (" + isWhole(normalized(type), type) + ")" : "");
-        } else if (isTime(type)) { // a cast would read 14/03/26 as the year 14
+        } else if (TableColumn.isTime(type)) { // a cast would read 14/03/26 as the year 14
             fits += " AND NOT regexp_matches(" + text() + ", '^\\s*[0-9]{1,2}[^0-9]')";
         }
         return "nullif(" + text() + ", '') IS NULL OR (" + fits + ")";
@@ -74,10 +93,6 @@ record TextColumn(List<FileColumn> parts) {
         return "regexp_full_match(" + number + ", '[-+]?[0-9]+(\\.0*)?') OR (regexp_matches(" + number
                 + ", '[eE]') AND abs(" + value + ") <= 1e11 AND " + value + " = TRY_CAST(" + number + " AS " + type
                 + "))";
-    }
-
-    private static boolean isTime(String type) {
-        return type.equals("DATE") || type.startsWith("TIMESTAMP");
     }
 
     private String text() {

@@ -51,6 +51,7 @@ record TextReading(Session session, FileTable table, ReadPath path, ColumnUse us
         ColumnUse texts = new ColumnUse(
                 Optional.empty(),
                 plain.columns().map(each -> new Column(each.name(), "VARCHAR")).toList(),
+                Map.of(),
                 Map.of());
         if (plain.needsExtract(texts, path) && plain.file().size() > session.diskBytes() / 2) {
             return plain; // Hypha's readers may have to write all its rows, and cannot be stopped without ending the
