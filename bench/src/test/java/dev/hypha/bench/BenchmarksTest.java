@@ -34,6 +34,7 @@ class BenchmarksTest {
             stream.StreamSpeed                              | exactly once on RocksDB
             coordination.CoordinationSpeed                  | first write after a killed leader
             graphs.GraphJobSpeed                            | rmat-8
+            graphs.TextIdSpeed                              | rmat-8
             observation.ObservationOverhead                 | Processor time of a call
             calls.CallSpeed hypha                           | record of 1 MB
             calls.CallSpeed netty-codec-vt netty-echo       | record of 1 MB

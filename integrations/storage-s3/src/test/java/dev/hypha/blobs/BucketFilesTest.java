@@ -23,6 +23,7 @@ class BucketFilesTest extends FilesContract {
     static void start() {
         S3Storage.configure(Server.settings());
         cluster = TestCluster.start(2, ClusterTransport.TCP, 1, (name, node) -> {
+            Nodes.PATIENT.configure(name, node);
             if (name.startsWith("node-")) {
                 node.storeServers(List.of("*"));
             } else {

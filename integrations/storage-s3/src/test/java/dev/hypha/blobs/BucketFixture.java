@@ -42,7 +42,7 @@ abstract class BucketFixture extends FileFixture {
     /// Starts one worker, which may use a server.
     ClusterRuntime start(String server) {
         String keys = ", common-bucket: '" + top.resolve("tmp") + "', store-servers: ['" + server + "']";
-        nodes = Nodes.start(1, folder, keys);
+        nodes = Nodes.start(1, folder, keys, Nodes.PATIENT);
         return nodes.cluster().client();
     }
 

@@ -6,20 +6,26 @@ import dev.hypha.graph.algorithms.BreadthFirstSearch;
 import dev.hypha.graph.algorithms.ClusteringCoefficient;
 import dev.hypha.graph.algorithms.CommunityDetection;
 import dev.hypha.graph.algorithms.ConnectedComponents;
+import dev.hypha.graph.algorithms.CustomPageRank;
 import dev.hypha.graph.algorithms.PageRank;
 import dev.hypha.graph.algorithms.ShortestPaths;
+import dev.hypha.graph.algorithms.StrongComponents;
 import dev.hypha.graph.algorithms.TriangleCount;
 import dev.hypha.spi.internal.Services;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/// The programs that jobs can name: the Graphalytics kernels, and those that [AlgorithmProvider]s on the class path
-/// provide.
+/// The programs that jobs can name: the built-in ones, and those that [AlgorithmProvider]s on the class path provide.
 final class Algorithms {
     private static final int PAGE_RANK_ITERATIONS = 20;
+    private static final int ITERATIONS_WITH_TOLERANCE = 1000;
+    private static final String SOURCE = "source";
+    private static final String PREDECESSORS = "predecessors";
     private static final int CDLP_ITERATIONS = 10;
 
     private Algorithms() {}
@@ -32,26 +38,61 @@ final class Algorithms {
         }
     }
 
+    /// These keep their names if a provider has one too, as they always have.
+    private static List<BuiltIn> first() {
+        Set<String> search = Set.of(SOURCE, PREDECESSORS);
+        return List.of(
+                new BuiltIn(
+                        "bfs",
+                        search,
+                        it -> it.flag(PREDECESSORS, false)
+                                ? new BreadthFirstSearch(it.vertex(SOURCE)).withPredecessors()
+                                : new BreadthFirstSearch(it.vertex(SOURCE))),
+                new BuiltIn(
+                        "cdlp",
+                        Set.of("iterations"),
+                        it -> new CommunityDetection(it.number("iterations", CDLP_ITERATIONS))),
+                new BuiltIn("lcc", Set.of(), it -> new ClusteringCoefficient()),
+                new BuiltIn(
+                        "pagerank",
+                        Set.of("damping", "iterations", "seeds", "tolerance", "weighted"),
+                        Algorithms::pageRank),
+                new BuiltIn(
+                        "sssp",
+                        search,
+                        it -> it.flag(PREDECESSORS, false)
+                                ? new ShortestPaths(it.vertex(SOURCE)).withPredecessors()
+                                : new ShortestPaths(it.vertex(SOURCE))),
+                new BuiltIn("triangles", Set.of(), it -> new TriangleCount()),
+                new BuiltIn("wcc", Set.of(), it -> new ConnectedComponents()));
+    }
+
+    /// A provider keeps a name that one of these has too, because its jobs are older.
+    private static List<BuiltIn> later() {
+        return List.of(new BuiltIn("scc", Set.of(), it -> new StrongComponents()));
+    }
+
+    private static GraphProgram pageRank(Options options) {
+        double damping = options.decimal("damping", 0.85);
+        double tolerance = options.decimal("tolerance", 0);
+        int iterations = options.number("iterations", tolerance > 0 ? ITERATIONS_WITH_TOLERANCE : PAGE_RANK_ITERATIONS);
+        boolean isWeighted = options.flag("weighted", false);
+        List<Long> seeds = options.vertices("seeds");
+        return tolerance == 0 && !isWeighted && seeds.isEmpty()
+                ? new PageRank(damping, iterations)
+                : new CustomPageRank(damping, iterations, tolerance, isWeighted, seeds);
+    }
+
+    /// The names that no provider can have.
+    static Set<String> reserved() {
+        return first().stream().map(BuiltIn::name).collect(Collectors.toSet());
+    }
+
     private static Map<String, AlgorithmProvider> all() {
         Map<String, AlgorithmProvider> all = new TreeMap<>();
-        for (BuiltIn each : new BuiltIn[] {
-            new BuiltIn("bfs", Set.of("source"), it -> new BreadthFirstSearch(it.number("source"))),
-            new BuiltIn(
-                    "cdlp",
-                    Set.of("iterations"),
-                    it -> new CommunityDetection(it.number("iterations", CDLP_ITERATIONS))),
-            new BuiltIn("lcc", Set.of(), it -> new ClusteringCoefficient()),
-            new BuiltIn(
-                    "pagerank",
-                    Set.of("damping", "iterations"),
-                    it -> new PageRank(it.decimal("damping", 0.85), it.number("iterations", PAGE_RANK_ITERATIONS))),
-            new BuiltIn("sssp", Set.of("source"), it -> new ShortestPaths(it.number("source"))),
-            new BuiltIn("triangles", Set.of(), it -> new TriangleCount()),
-            new BuiltIn("wcc", Set.of(), it -> new ConnectedComponents()),
-        }) {
-            all.put(each.name(), each);
-        }
+        first().forEach(each -> all.put(each.name(), each));
         Services.loadWithUnit(AlgorithmProvider.class).forEach(each -> all.putIfAbsent(each.name(), each));
+        later().forEach(each -> all.putIfAbsent(each.name(), each));
         return all;
     }
 
@@ -60,7 +101,7 @@ final class Algorithms {
         return UnitPart.parse(name).filter(_ -> !all().containsKey(name));
     }
 
-    static GraphProgram create(String name, Map<String, String> parameters) {
+    static GraphProgram create(String name, Map<String, String> parameters, VertexIds ids) {
         Map<String, AlgorithmProvider> all = all();
         unitOf(name).ifPresent(part -> {
             all.clear();
@@ -74,8 +115,9 @@ final class Algorithms {
         AlgorithmProvider provider = all.get(name);
         if (provider == null) {
             throw new GraphException(
-                    Kind.SPECIFICATION, "algorithm.name is one of " + all.keySet() + ", was '" + name + "'");
+                    Kind.SPECIFICATION,
+                    "algorithm.name is one of " + all.keySet() + ", was '" + name + "'" + Providers.REMEDY);
         }
-        return new Options("algorithm", parameters).make(it -> provider.create(it.only(provider.parameters())));
+        return new Options("algorithm", parameters, ids).make(it -> provider.create(it.only(provider.parameters())));
     }
 }

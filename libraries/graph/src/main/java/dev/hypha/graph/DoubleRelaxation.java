@@ -1,8 +1,8 @@
 package dev.hypha.graph;
 
 /// A program in which every vertex has a `double`. It is lowered to the smallest value that the neighbours offer,
-/// until nothing changes. An edge adds its weight to the value that travels along it; the graph must have weights, of
-/// at least 0.
+/// until nothing changes. An edge adds its weight to the value that travels along it; the graph must have weights. They
+/// may be negative, but a cycle whose sum is negative fails the job.
 ///
 /// The engine may use a lowered value within the superstep that lowered it. The result is the same and takes fewer
 /// supersteps; how many depends on how the graph is partitioned.

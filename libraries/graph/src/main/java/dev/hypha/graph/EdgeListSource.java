@@ -47,6 +47,14 @@ public record EdgeListSource(Optional<Path> vertices, Path edges, boolean direct
         return EdgeReader.of(this).source();
     }
 
+    /// The same files with ids that are texts, such as accounts or addresses. [TextEdges#withTextIds] also takes a
+    /// format, which says whether there is a header.
+    ///
+    /// @return the source
+    public TextIdSource withTextIds() {
+        return EdgeReader.of(this).source().withTextIds();
+    }
+
     @Override
     public boolean edgesNameVertices() {
         return vertices.isEmpty();

@@ -3,6 +3,7 @@ package dev.hypha.graph;
 import dev.hypha.graph.internal.Descriptions;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.Needs;
+import dev.hypha.graph.internal.edges.UnreadIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,11 +42,17 @@ public record ExecutionPlan(Optional<JobSpec> spec, List<Stage> stages, List<Int
     /// @return the plan
     public static ExecutionPlan of(JobSpec spec) {
         JobSpec.Execution execution = spec.execution();
+        GraphSource source = spec.openSource();
+        GraphProgram program = spec.openProgram();
         return of(
                 Optional.of(spec),
                 new Parts(
-                        spec.openProgram(),
-                        execution.partitioner() + " partitions of " + Descriptions.of(spec.openSource()),
+                        program,
+                        // The vertices that a program names have no numbers yet.
+                        UnreadIds.hasTextIds(source)
+                                ? SpecText.with(spec.algorithm(), spec.parameters())
+                                : Descriptions.of(program),
+                        execution.partitioner() + " partitions of " + Descriptions.of(source),
                         SpecText.ofSink(spec.sink())),
                 new Numbers(
                         execution.partitions(),
@@ -59,7 +66,7 @@ public record ExecutionPlan(Optional<JobSpec> spec, List<Stage> stages, List<Int
     /// @param program the program that vertices run
     /// @param graph a description of its partitions, for people
     /// @param sink a description of the results' destination, for people
-    record Parts(GraphProgram program, String graph, String sink) {}
+    record Parts(GraphProgram program, String programText, String graph, String sink) {}
 
     /// The numbers of a job.
     ///
@@ -82,7 +89,7 @@ public record ExecutionPlan(Optional<JobSpec> spec, List<Stage> stages, List<Int
                 new Stage(
                         SUPERSTEP,
                         Math.min(numbers.supersteps, parts.program.superstepsMax()),
-                        Descriptions.of(parts.program) + stores),
+                        parts.programText + stores),
                 new Stage("finish", 1, "results to " + parts.sink));
         return new ExecutionPlan(
                 spec, stages, Assignment.even(numbers.partitions, numbers.workers), numbers.checkpointEvery);

@@ -5,6 +5,7 @@ import static dev.hypha.graph.internal.ResultLines.NAME;
 import static dev.hypha.graph.internal.ResultLines.STAGING;
 import static dev.hypha.graph.internal.ResultLines.name;
 
+import dev.hypha.graph.internal.LineWriter;
 import dev.hypha.graph.internal.ResultLines;
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.NodeFolder;
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
 /// Writes results as text, `id value` on each line: a file `part-00000` for each partition, and an empty file
 /// `_SUCCESS` when all partitions are there. Doubles are written so that reading them gives the same value;
 /// unreachable vertices have `9223372036854775807` or `Infinity`, as LDBC Graphalytics requires.
+///
+/// With a [TextIdSource], each file is CSV with the header `id,value`.
 ///
 /// Partitions are written below `.staging`, and moved to their final places when the last one is complete. So a job
 /// that fails leaves the results of the previous job unchanged. The move also deletes the results of other jobs,
@@ -61,10 +64,15 @@ public record FileSink(Path directory) implements GraphSink {
     }
 
     @Override
+    public boolean takesTextIds() {
+        return true;
+    }
+
+    @Override
     public Writer open(Part part) throws IOException {
         Path staged = staged(part);
         AtomicFiles.createFolders(staged);
-        if (Files.notExists(directory.resolve(STAGING).resolve("lock"))) {
+        if (Files.notExists(directory.resolve(ResultLines.LOCK))) {
             Files.write(directory.resolve(STAGING).resolve(UNUSED), new byte[0]);
         }
         Path unfinished = staged.resolve(".part-" + UUID.randomUUID() + ".tmp"); // with the rights of any new file
@@ -101,15 +109,14 @@ public record FileSink(Path directory) implements GraphSink {
     }
 
     /// Moves the partitions to their final places. Workers that complete their last partitions at the same moment
-    /// both call this; the second one finds nothing left to do.
-    private void publish(Part part) throws IOException {
+    /// both call this; the second one finds nothing left to do, and returns false.
+    private boolean publish(Part part) throws IOException {
         synchronized (PUBLISHING) {
             try (FileChannel file = FileChannel.open(
-                            directory.resolve(STAGING).resolve("lock"),
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.WRITE);
+                            directory.resolve(ResultLines.LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock _ = file.lock()) {
-                if (isStaged(part)) {
+                boolean isStaged = isStaged(part);
+                if (isStaged) {
                     setOthersAside();
                     Files.deleteIfExists(directory.resolve(COMPLETE));
                     AtomicFiles.flushFolderOrWarn(directory);
@@ -122,6 +129,7 @@ public record FileSink(Path directory) implements GraphSink {
                     AtomicFiles.flushFolderOrWarn(directory);
                     NodeFolder.deleteTree(ofJob(part));
                 }
+                return isStaged;
             }
         }
     }
@@ -165,39 +173,30 @@ public record FileSink(Path directory) implements GraphSink {
         }
     }
 
-    private final class TextWriter implements Writer {
+    private final class TextWriter extends LineWriter {
         private final FileChannel file;
-        private final BufferedWriter out;
         private final Path unfinished;
         private final Part part;
 
         TextWriter(FileChannel file, Path unfinished, Part part) {
+            super(new BufferedWriter(Channels.newWriter(file, StandardCharsets.UTF_8)));
             this.file = file;
-            this.out = new BufferedWriter(Channels.newWriter(file, StandardCharsets.UTF_8));
             this.unfinished = unfinished;
             this.part = part;
         }
 
         @Override
-        public void write(long vertex, Object value) throws IOException {
-            ResultLines.write(out, vertex, value);
-        }
-
-        @Override
-        public void complete() throws IOException {
-            out.flush();
+        protected boolean stage() throws IOException {
             file.force(true);
-            out.close();
+            file.close();
             move(unfinished, staged(part).resolve(name(part.partition())));
             AtomicFiles.flushFolderOrWarn(staged(part));
-            if (isStaged(part)) {
-                publish(part);
-            }
+            return isStaged(part) && publish(part);
         }
 
         @Override
         public void close() throws IOException {
-            out.close();
+            file.close();
             Files.deleteIfExists(unfinished);
         }
     }

@@ -3,6 +3,7 @@ package dev.hypha.graph;
 import dev.hypha.graph.internal.Batches;
 import dev.hypha.graph.internal.EngineAccess;
 import java.io.IOException;
+import java.util.List;
 
 /// Gives the engine access to the non-public parts of this package, and nobody else. [EngineAccess] loads it by its
 /// name.
@@ -18,8 +19,13 @@ final class GrantedAccess extends EngineAccess {
     }
 
     @Override
-    public GraphProgram program(JobSpec spec) {
-        return spec.openProgram();
+    public GraphProgram program(JobSpec spec, VertexIds ids) {
+        return spec.openProgram(ids);
+    }
+
+    @Override
+    public List<String> namesakes(JobSpec spec) {
+        return Namesakes.of(spec);
     }
 
     @Override

@@ -3,19 +3,30 @@ package dev.hypha.graph;
 import dev.hypha.checkpoint.CheckpointCatalog;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.graph.GraphException.Kind;
+import dev.hypha.graph.algorithms.BreadthFirstSearch;
+import dev.hypha.graph.algorithms.CustomPageRank;
+import dev.hypha.graph.algorithms.PathTree;
+import dev.hypha.graph.algorithms.ShortestPaths;
 import dev.hypha.graph.internal.Descriptions;
 import dev.hypha.graph.internal.edges.EdgeSpace;
+import dev.hypha.graph.internal.edges.SameGraph;
 import dev.hypha.graph.internal.edges.SharedPartitioner;
 import dev.hypha.graph.internal.edges.SourceWarnings;
+import dev.hypha.graph.internal.edges.Topology;
 import dev.hypha.graph.internal.edges.TopologyLoader;
+import dev.hypha.graph.internal.edges.UnreadIds;
 import dev.hypha.graph.internal.engine.Driver;
 import dev.hypha.graph.internal.engine.DriverLoop;
+import dev.hypha.graph.internal.engine.IgnoredWeights;
 import dev.hypha.graph.internal.engine.JobListener;
 import dev.hypha.graph.internal.engine.LocalPool;
 import dev.hypha.graph.internal.engine.Worker;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +45,11 @@ public final class GraphJob {
     private static final int RECOVERIES_MAX = 10;
 
     private final GraphSource source;
+    private final Function<VertexIds, GraphProgram> programs;
+
+    /// For the plan and the driver, which do not read the graph.
     private final GraphProgram program;
+
     private GraphSink sink = GraphSink.none();
     private Partitioner partitioner = new SharedPartitioner(Partitioner.hash());
     private int workers = 1;
@@ -47,11 +62,18 @@ public final class GraphJob {
     private Worker.Topologies topologies;
     private Worker.Spaces spaces = Worker.Spaces.MEMORY;
 
-    private GraphJob(GraphSource source, GraphProgram program) {
+    /// The classes of programs that were said to ignore weights. A session may run thousands of jobs.
+    private Set<Class<?>> warned = ConcurrentHashMap.newKeySet();
+
+    private GraphJob(GraphSource source, Function<VertexIds, GraphProgram> programs) {
         this.source = source;
-        this.program = program;
-        this.topologies = (assignment, needs, space, links) ->
-                TopologyLoader.load(source, partitioner, assignment, needs, space, Optional.of(links));
+        this.program = programs.apply(UnreadIds.of(source));
+        this.programs = UnreadIds.hasTextIds(source) ? programs : _ -> program;
+        this.topologies = (scanned, assignment, needs, space, links) -> {
+            Topology part = TopologyLoader.load(scanned, partitioner, assignment, needs, space, Optional.of(links));
+            SameGraph.requireInProcess(scanned, part, needs, links);
+            return part;
+        };
     }
 
     /// Begins a description with the defaults: one worker, hash partitions, no checkpoints, and results are
@@ -61,6 +83,27 @@ public final class GraphJob {
     /// @param program the program that its vertices run
     /// @return the job
     public static GraphJob of(GraphSource source, GraphProgram program) {
+        boolean namesVertices = program instanceof BreadthFirstSearch
+                || program instanceof ShortestPaths
+                || program instanceof PathTree
+                || (program instanceof CustomPageRank ranks && ranks.hasSeeds());
+        if (namesVertices && UnreadIds.hasTextIds(source)) {
+            throw new GraphException(
+                    Kind.SPECIFICATION,
+                    Descriptions.of(program) + " names a vertex by a number, and the ids of " + Descriptions.of(source)
+                            + " are texts; give the job a function such as"
+                            + " ids -> new BreadthFirstSearch(ids.numberOf(\"alice\"))");
+        }
+        return new GraphJob(source, _ -> program);
+    }
+
+    /// As [#of(GraphSource, GraphProgram)], for a program whose parameters name vertices of a [TextIdSource].
+    ///
+    /// @param source the graph
+    /// @param program creates the program, as in `ids -> new ShortestPaths(ids.numberOf("Lisbon"))`. It is called
+    ///     several times, at first with ids whose numbers have no meaning
+    /// @return the job
+    public static GraphJob of(GraphSource source, Function<VertexIds, GraphProgram> program) {
         return new GraphJob(source, program);
     }
 
@@ -121,8 +164,8 @@ public final class GraphJob {
     }
 
     /// Enables checkpoints. A job whose scope has checkpoints continues from the last one. They are deleted when
-    /// the job succeeds. The job fails if they belong to another graph or program, or to a search from another
-    /// vertex.
+    /// the job succeeds. The job fails if they belong to another graph or class of program, or to a relaxation with
+    /// other simple parameters. If anything else [differs][GraphProgram#changeableParameters], it starts anew.
     ///
     /// @param store stores the checkpoints; the caller closes it
     /// @param scope the job's name within the store, such as `graph/ranks`
@@ -145,6 +188,11 @@ public final class GraphJob {
 
     GraphJob faults(LocalPool.Faults injected) {
         faults = injected;
+        return this;
+    }
+
+    GraphJob sharingWarnings(Set<Class<?>> ofSession) {
+        warned = ofSession;
         return this;
     }
 
@@ -172,7 +220,11 @@ public final class GraphJob {
         }
         return ExecutionPlan.of(
                 Optional.empty(),
-                new ExecutionPlan.Parts(program, "partitions of " + Descriptions.of(source), "a sink of this process"),
+                new ExecutionPlan.Parts(
+                        program,
+                        Descriptions.of(program),
+                        "partitions of " + Descriptions.of(source),
+                        "a sink of this process"),
                 new ExecutionPlan.Numbers(divided, workers, superstepsMax, checkpointEvery));
     }
 
@@ -195,7 +247,10 @@ public final class GraphJob {
     private DriverLoop loop(JobListener jobListener) {
         ExecutionPlan plan = plan();
         SourceWarnings.of(source).forEach(LOG::warn);
-        Worker.Job job = new Worker.Job(source, program, sink, topologies, spaces);
+        IgnoredWeights.warning(source, program)
+                .filter(_ -> warned.add(program.getClass()))
+                .ifPresent(LOG::warn);
+        Worker.Job job = new Worker.Job(source, programs, sink, topologies, spaces);
         LocalPool pool = new LocalPool(job, plan, catalog, faults);
         Driver driver = new Driver(program, plan.supersteps(), plan.checkpointEvery(), RECOVERIES_MAX);
         return new DriverLoop(driver, pool, plan.owners().size(), catalog, jobListener)

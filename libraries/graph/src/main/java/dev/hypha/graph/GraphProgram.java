@@ -2,6 +2,7 @@ package dev.hypha.graph;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The program that vertices run in supersteps. Choose the most specific kind that fits.
 ///
@@ -32,6 +33,41 @@ public sealed interface GraphProgram
     ///
     /// @return the message; empty if this is no error: the job then ends at once, with the initial values
     default Optional<String> faultIfSilent() {
+        return Optional.empty();
+    }
+
+    /// Whether the result depends on the weights of edges. A job over a graph without weights then fails. A
+    /// [DoubleRelaxation] needs them in any case.
+    ///
+    /// A [DoubleVertexProgram] gets each value multiplied by the weight of its edge. That needs the direction
+    /// `FORWARD`, the combiner `SUM`, and finite weights of at least 0.
+    ///
+    /// @return false by default
+    default boolean needsEdgeWeights() {
+        return false;
+    }
+
+    /// Whether the value of a vertex is the number of a vertex, as the label of a component. If ids are texts, results
+    /// then have that vertex's text. A [VertexProgram] converts its values [itself][VertexProgram#result].
+    ///
+    /// @return false by default
+    default boolean valuesAreVertices() {
+        return false;
+    }
+
+    /// The fields of this program that may differ from those of the program that has made a checkpoint, such as a
+    /// number of iterations. If any other field differs, the job warns and starts from the beginning.
+    ///
+    /// @return their names; none by default
+    default Set<String> changeableParameters() {
+        return Set.of();
+    }
+
+    /// Says what is wrong with the result if the job has reached [#superstepsMax] while vertices are still active.
+    ///
+    /// @param aggregated the last results of the aggregators
+    /// @return a warning; empty if this is the program's usual end
+    default Optional<String> warningAtLastSuperstep(List<Double> aggregated) {
         return Optional.empty();
     }
 

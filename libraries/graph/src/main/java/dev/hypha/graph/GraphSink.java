@@ -1,6 +1,8 @@
 package dev.hypha.graph;
 
 import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /// The destination of a job's results: a value for each vertex, by partition.
 public interface GraphSink {
@@ -11,6 +13,14 @@ public interface GraphSink {
     /// @return a writer for the partition's vertices
     /// @throws IOException if it cannot be written
     Writer open(Part part) throws IOException;
+
+    /// Whether its writers [take ids that are texts][Writer#write(String, Object)]. If not, a job over a
+    /// [TextIdSource] fails before it loads the graph.
+    ///
+    /// @return false by default
+    default boolean takesTextIds() {
+        return false;
+    }
 
     /// A partition of the results of an execution. A job that is recovered or resumed has several executions,
     /// each of which writes all partitions, none, or only some of them.
@@ -25,7 +35,7 @@ public interface GraphSink {
     ///
     /// @return a sink
     static GraphSink none() {
-        return callback((vertex, value) -> {});
+        return new CallbackSink((vertex, value) -> {}, Optional.of((vertex, value) -> {}));
     }
 
     /// Passes results to a function of this process. Only for jobs that run within one process.
@@ -34,18 +44,15 @@ public interface GraphSink {
     ///     `Double`, or the program's own type of values
     /// @return a sink
     static GraphSink callback(Results results) {
-        return part -> new Writer() {
-            @Override
-            public void write(long vertex, Object value) {
-                results.accept(vertex, value);
-            }
+        return new CallbackSink(results, Optional.empty());
+    }
 
-            @Override
-            public void complete() {}
-
-            @Override
-            public void close() {}
-        };
+    /// As [#callback], with each id as a text. For a [TextIdSource], and also for ids that are numbers.
+    ///
+    /// @param results receives the id and the value of each vertex
+    /// @return a sink
+    static GraphSink callbackWithTextIds(BiConsumer<String, Object> results) {
+        return new CallbackSink((vertex, value) -> results.accept(Long.toString(vertex), value), Optional.of(results));
     }
 
     /// Receives results.
@@ -84,6 +91,15 @@ public interface GraphSink {
         /// @param value its value
         /// @throws IOException if it cannot be written
         void write(long vertex, Object value) throws IOException;
+
+        /// Writes the result of a vertex of a [TextIdSource]. Called only if the sink [#takesTextIds].
+        ///
+        /// @param vertex the vertex's id
+        /// @param value its value
+        /// @throws IOException if it cannot be written
+        default void write(String vertex, Object value) throws IOException {
+            throw new UnsupportedOperationException("a sink that takes text ids implements write(String, Object)");
+        }
 
         /// Completes the partition, which may then be published.
         ///

@@ -35,6 +35,14 @@ public interface GraphSource {
         return false;
     }
 
+    /// Whether the source may be scanned only once, because it changes or is slow, as a table in use. One worker then
+    /// scans it, and all keep a copy in temporary files.
+    ///
+    /// @return false by default
+    default boolean needsCopy() {
+        return false;
+    }
+
     /// Passes every vertex to the consumer at least once, in any order.
     ///
     /// @param vertices receives each id

@@ -3,6 +3,9 @@ package dev.hypha.graph;
 import dev.hypha.graph.internal.edges.BucketEdges;
 import dev.hypha.graph.internal.edges.EdgeParts;
 import dev.hypha.graph.internal.edges.SourceWarnings;
+import dev.hypha.graph.internal.edges.TextIdFiles;
+import dev.hypha.graph.internal.engine.IgnoredWeights;
+import dev.hypha.spi.internal.ObjectPath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,19 +23,24 @@ public final class JobNotes {
     /// @return the warnings, one per line
     public static List<String> of(JobSpec spec) {
         List<String> notes = new ArrayList<>(onSink(spec).stream().toList());
-        if (spec.openSource() instanceof BucketEdges) {
+        GraphSource source = spec.openSource();
+        if (Algorithms.unitOf(spec.algorithm()).isEmpty()) {
+            IgnoredWeights.warning(source, spec.openProgram()).ifPresent(notes::add);
+        }
+        notes.addAll(Namesakes.of(spec));
+        if (TextIdFiles.filesOf(source) instanceof BucketEdges) {
             return notes; // this machine may have no keys, and should download nothing
         }
-        for (String key : List.of("path", "vertices")) {
+        for (String key : JobPaths.sourceKeys(spec)) {
             Optional.ofNullable(spec.source().get(key))
-                    .filter(path -> isMissing(spec, path))
+                    .filter(path -> !ObjectPath.is(path) && isMissing(spec, path))
                     .ifPresent(path -> notes.add("source." + key + ": there is no " + path
                             + " on this machine; the nodes that work for the job need it"
                             + (Path.of(path).isAbsolute()
                                     ? ""
                                     : ", and look for it from the folders that they were started in")));
         }
-        notes.addAll(SourceWarnings.of(spec.openSource()));
+        notes.addAll(SourceWarnings.of(source));
         return notes;
     }
 

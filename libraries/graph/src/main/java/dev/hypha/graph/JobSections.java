@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -37,8 +36,13 @@ final class JobSections {
             "execution", Optional.empty(),
             "checkpoint", Optional.empty());
 
+    private static final String SEEDS = "algorithm.seeds";
+
     /// The keys that may have several values, which are joined with commas.
-    private static final Set<String> LISTS = Set.of("source.columns");
+    private static final Set<String> LISTS = Set.of("source.columns", SEEDS);
+
+    /// The keys that may have an entry for each table. Those become keys such as `tables.sales`.
+    private static final Set<String> BY_TABLE = Set.of("source.tables", "source.columns", "source.formats");
 
     /// The spellings of null in YAML's core schema.
     private static final Set<String> NOTHING = Set.of("", "~", "null", "Null", "NULL");
@@ -201,12 +205,17 @@ final class JobSections {
             problems.add(prefix + key + " has no value; give it one, or leave the key away");
         } else if (LISTS.contains(prefix + key)
                 && node instanceof SequenceNode list
-                && list.getValue().stream().allMatch(JobSections::isText)) {
-            section.put(
-                    key,
-                    list.getValue().stream()
-                            .map(each -> ((ScalarNode) each).getValue())
-                            .collect(Collectors.joining(",")));
+                && list.getValue().stream()
+                        .allMatch(each -> SEEDS.equals(prefix + key) ? each instanceof ScalarNode : isText(each))) {
+            List<String> elements = list.getValue().stream()
+                    .map(each -> ((ScalarNode) each).getValue())
+                    .toList();
+            section.put(key, SEEDS.equals(prefix + key) ? ListText.join(elements) : String.join(",", elements));
+        } else if (BY_TABLE.contains(prefix + key) && node instanceof MappingNode tables) {
+            for (NodeTuple entry : entries(tables, prefix + key)) {
+                key(prefix + key, entry)
+                        .ifPresent(name -> put(prefix, key + "." + name, section, entry.getValueNode()));
+            }
         } else if (!(node instanceof ScalarNode value)) {
             problems.add(prefix + key + " is a single value");
         } else if (section.putIfAbsent(key, value.getValue()) != null) {

@@ -5,25 +5,24 @@ import dev.hypha.Placement;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitPart;
 import dev.hypha.graph.GraphException.Kind;
-import dev.hypha.graph.internal.BucketSink;
 import dev.hypha.graph.internal.edges.Needs;
-import dev.hypha.spi.internal.ObjectPath;
+import dev.hypha.graph.internal.edges.UnreadIds;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// A job as data, which can be written to a file, sent to a cluster, and run there by any node.
 ///
 /// @param name the name of the job and its checkpoints: letters, digits, `-`, `_` and `.`, at most 64
-/// @param source `type` and the options of that type: `edges` (`path`, `vertices`), `graphalytics` (`path`), `rmat`
-///     (`scale`, `edge-factor`, `seed`)
+/// @param source `type` and the options of that type: `edges` (`path`, `vertices`, `ids`), `query` (`query`,
+///     `tables.NAME`, `ids`), `graphalytics` (`path`), `rmat` (`scale`, `edge-factor`, `seed`), or that of a
+///     [SourceProvider]
 /// @param schema the kind of the graph
-/// @param algorithm the name of a program: `bfs`, `cdlp`, `lcc`, `pagerank`, `sssp`, `triangles`, `wcc`, or
+/// @param algorithm the name of a program: `bfs`, `cdlp`, `lcc`, `pagerank`, `scc`, `sssp`, `triangles`, `wcc`, or
 ///     of an [AlgorithmProvider]
 /// @param parameters the parameters of the program
-/// @param sink `type` `files` with `path`, or `none`
+/// @param sink `type` `files` with `path`, `none`, or that of a [SinkProvider]
 /// @param execution how the job is distributed
 /// @param checkpoint when and where the job's state is stored
 /// @param state where workers keep the edges
@@ -132,7 +131,7 @@ public record JobSpec(
         }
     }
 
-    /// The kind of a graph. Ids of vertices are any 64-bit numbers.
+    /// The kind of a graph.
     ///
     /// @param directed whether edges have a direction; if not, each edge is in the source once
     /// @param weighted whether edges have weights, which are 64-bit floating-point numbers (IEEE 754)
@@ -152,14 +151,16 @@ public record JobSpec(
         Map<String, String> to = Map.copyOf(sink);
         String which = algorithm;
         Schema graph = schema;
-        problems.of("source", () -> sourceOf(from, graph));
+        VertexIds ids = problems.of("source", () -> Sources.of(from, graph))
+                .map(UnreadIds::of)
+                .orElseGet(() -> "text".equals(from.get("ids")) ? UnreadIds.TEXTS : VertexIds.NUMBERS);
         if (Algorithms.unitOf(which).isEmpty()) {
-            problems.of("algorithm", () -> Algorithms.create(which, with))
+            problems.of("algorithm", () -> Algorithms.create(which, with, ids))
                     .ifPresent(program -> problems.check(
-                            graph.weighted() || !Needs.of(program).weights(),
+                            graph.weighted() || !Needs.requiresWeights(program),
                             "graph.weighted is false, and " + which + " needs weights"));
         }
-        problems.of("sink", () -> sinkOf(to));
+        problems.of("sink", () -> Sinks.of(to));
         problems.refuse();
         source = from;
         parameters = with;
@@ -185,44 +186,26 @@ public record JobSpec(
     ///
     /// @return a new source
     GraphSource openSource() {
-        return sourceOf(source, schema);
+        return Sources.of(source, schema);
+    }
+
+    /// Creates the program without reading the graph.
+    GraphProgram openProgram() {
+        return openProgram(UnreadIds.of(openSource()));
     }
 
     /// Creates the program.
     ///
     /// @return a new program
-    GraphProgram openProgram() {
-        return Algorithms.create(algorithm, parameters);
+    GraphProgram openProgram(VertexIds ids) {
+        return Algorithms.create(algorithm, parameters, ids);
     }
 
     /// Opens the destination of the results.
     ///
     /// @return a new sink
     GraphSink openSink() {
-        return sinkOf(sink);
-    }
-
-    private static GraphSource sourceOf(Map<String, String> values, Schema schema) {
-        return Sources.of(values, schema);
-    }
-
-    private static GraphSink sinkOf(Map<String, String> values) {
-        return new Options("sink", values).make(options -> {
-            String type = options.find(TYPE).orElse("none");
-            return switch (type) {
-                case "files" -> {
-                    String path = options.only(Set.of(TYPE, PATH)).text(PATH);
-                    yield ObjectPath.is(path)
-                            ? new BucketSink(Sources.object(options, PATH, path))
-                            : FileSink.into(Path.of(path));
-                }
-                case "none" -> {
-                    options.only(Set.of(TYPE));
-                    yield GraphSink.none();
-                }
-                default -> throw options.wrong(TYPE, "is files or none, was '" + type + "'");
-            };
-        });
+        return Sinks.of(sink);
     }
 
     /// Begins a description with the defaults: one worker, no checkpoints, and results are discarded.
@@ -251,7 +234,7 @@ public record JobSpec(
 
         /// Sets the graph's source.
         ///
-        /// @param type `edges`, `graphalytics` or `rmat`
+        /// @param type `edges`, `query`, `graphalytics`, `rmat`, or that of a [SourceProvider]
         /// @param options the options of that type
         /// @return this
         public Builder source(String type, Map<String, String> options) {
@@ -276,6 +259,16 @@ public record JobSpec(
         public Builder algorithm(String algorithmName, Map<String, String> options) {
             algorithm = Optional.of(algorithmName);
             parameters = options;
+            return this;
+        }
+
+        /// Sets the destination of the results, such as that of a [SinkProvider].
+        ///
+        /// @param type its name
+        /// @param options its options
+        /// @return this
+        public Builder sink(String type, Map<String, String> options) {
+            sink = withType(type, options);
             return this;
         }
 

@@ -1,5 +1,6 @@
 package dev.hypha.graph;
 
+import dev.hypha.graph.internal.Failures;
 import dev.hypha.graph.internal.cluster.ProgressReports;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,5 +77,15 @@ public record JobStatus(String id, String name, State state, Instant submitted, 
             return state == State.PAUSED ? "paused: no driver" : "init: a driver is being started";
         }
         return ProgressReports.line(news.progress(), news.timing());
+    }
+
+    /// The result of a job that has ended.
+    ///
+    /// @return its statistics
+    /// @throws GraphException if it has failed, was cancelled or has not ended
+    public JobResult resultOrThrow() {
+        JobEnd ended = end.orElseThrow(
+                () -> new GraphException(GraphException.Kind.FAILED, "the job '" + name + "' left no result"));
+        return ended.result().orElseThrow(() -> Failures.of(ended.failure()));
     }
 }

@@ -1,6 +1,8 @@
 package dev.hypha.graph;
 
 import dev.hypha.graph.GraphException.Kind;
+import dev.hypha.graph.internal.Warnings;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +15,15 @@ import java.util.function.Function;
 public final class Options {
     private final String path;
     private final Map<String, String> values;
+    private final VertexIds ids;
     private final Problems problems = new Problems();
 
     Options(String path, Map<String, String> values) {
+        this(path, values, VertexIds.NUMBERS);
+    }
+
+    Options(String path, Map<String, String> values, VertexIds ids) {
+        this.ids = ids;
         this.path = path;
         this.values = values;
     }
@@ -95,7 +103,46 @@ public final class Options {
             problem(key, "is missing");
             return 0;
         }
-        return parse(key, text(key));
+        return parse(key, text(key), "");
+    }
+
+    /// A required id of a vertex, in the parameters of an algorithm. It is a text if the graph's ids are.
+    ///
+    /// @param key the key
+    /// @return the vertex's [number][VertexIds]
+    public long vertex(String key) {
+        return find(key).map(id -> numberOf(key, id)).orElseGet(() -> number(key));
+    }
+
+    /// An optional list of such ids. In a text they are separated by commas, and may be in double quotes as in CSV.
+    ///
+    /// @param key the key
+    /// @return the numbers of the vertices; empty without the key
+    public List<Long> vertices(String key) {
+        Optional<List<String>> listed = find(key).map(ListText::split);
+        if (listed.filter(List::isEmpty).isPresent()) {
+            problem(key, "is a list of ids such as [1, 2], was '" + text(key) + "'");
+        }
+        return listed.orElse(List.of()).stream().map(id -> numberOf(key, id)).toList();
+    }
+
+    /// The ids of the graph, for an algorithm that reads them while it computes.
+    ///
+    /// @return ids that are valid on workers; elsewhere their numbers have no meaning
+    public VertexIds vertexIds() {
+        return ids;
+    }
+
+    private long numberOf(String key, String id) {
+        if (ids.equals(VertexIds.NUMBERS)) {
+            return parse(key, id, id.matches("[-+.,0-9]*") ? "" : ". " + Warnings.TEXT_IDS_REMEDY);
+        }
+        try {
+            return ids.numberOf(id);
+        } catch (GraphException e) {
+            problem(key, "is wrong: " + Problems.withoutCode(e));
+            return 0;
+        }
     }
 
     /// An optional whole number.
@@ -108,7 +155,7 @@ public final class Options {
         if (text.isEmpty()) {
             return otherwise;
         }
-        long number = parse(key, text.get());
+        long number = parse(key, text.get(), "");
         if (number != (int) number) {
             problem(key, "is a number of 32 bits, was " + number);
             return otherwise;
@@ -116,11 +163,13 @@ public final class Options {
         return (int) number;
     }
 
-    private long parse(String key, String text) {
+    private long parse(String key, String text, String remedy) {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            problem(key, "is a whole number, was " + (isCutByComma(text) ? commaRemedy(text) : "'" + text + "'"));
+            problem(
+                    key,
+                    "is a whole number, was " + (isCutByComma(text) ? commaRemedy(text) : "'" + text + "'") + remedy);
             return 0;
         }
     }

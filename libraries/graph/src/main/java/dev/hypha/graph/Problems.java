@@ -29,14 +29,15 @@ final class Problems {
         try {
             return Optional.of(made.get());
         } catch (GraphException | IllegalArgumentException e) {
-            String message = String.valueOf(e.getMessage());
-            if (e instanceof GraphException coded) {
-                message = message.substring(coded.kind().code().length() + 1);
-            }
+            String message = e instanceof GraphException coded ? withoutCode(coded) : String.valueOf(e.getMessage());
             boolean saysPath = path.isEmpty() || message.matches(Pattern.quote(path) + "[.: ].*");
             all.add(saysPath ? message : path + ": " + message);
             return Optional.empty();
         }
+    }
+
+    static String withoutCode(GraphException coded) {
+        return String.valueOf(coded.getMessage()).substring(coded.kind().code().length() + 1);
     }
 
     boolean isEmpty() {

@@ -2,19 +2,27 @@ package dev.hypha.graph;
 
 import dev.hypha.graph.JobSpec.Schema;
 import dev.hypha.graph.internal.edges.BucketEdges;
+import dev.hypha.graph.internal.edges.JobQuery;
+import dev.hypha.graph.internal.edges.QueryEdges;
+import dev.hypha.graph.internal.edges.TextIdFiles;
 import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.text.TextFormat;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// Opens the source that a job names, by its `type`: `edges`, `graphalytics` or `rmat`.
+/// Opens the source that a job names by its `type`: a built-in one, or that of a [SourceProvider].
 final class Sources {
+    static final Set<String> BUILT_IN = Set.of("edges", "graphalytics", "query", "rmat");
+
     private static final String TYPE = "type";
+    private static final String IDS = "ids";
     private static final String PATH = "path";
 
     private Sources() {}
@@ -28,7 +36,8 @@ final class Sources {
         return new Options("source", values).make(options -> {
             String type = options.text(TYPE);
             return switch (type) {
-                case "edges" -> edges(options, schema);
+                case "edges" -> hasTextIds(options) ? new TextIdFiles(edges(options, schema)) : edges(options, schema);
+                case "query" -> query(options, values.keySet(), schema);
                 case "graphalytics" -> {
                     if (options.find(PATH).filter(ObjectPath::is).isPresent()) {
                         String base = options.only(Set.of(TYPE, PATH, BucketEdges.ETAGS))
@@ -57,14 +66,49 @@ final class Sources {
                             options.number("edge-factor", 16),
                             options.find("seed").isPresent() ? options.number("seed") : 1);
                 }
-                default -> throw options.wrong(TYPE, "is edges, graphalytics or rmat, was '" + type + "'");
+                default -> {
+                    SourceProvider provider =
+                            Providers.named(SourceProvider.class, SourceProvider::name, options, BUILT_IN);
+                    yield provider.create(options.only(Providers.withType(provider.options())), schema);
+                }
             };
         });
     }
 
+    private static boolean hasTextIds(Options options) {
+        String ids = options.find(IDS).orElse("number");
+        return switch (ids.toLowerCase(Locale.ROOT)) {
+            case "text" -> true;
+            case "number" -> false;
+            default -> throw options.wrong(IDS, "is number or text, was '" + ids + "'");
+        };
+    }
+
+    private static GraphSource query(Options options, Set<String> keys, Schema schema) {
+        Set<String> known = new TreeSet<>(Set.of(TYPE, IDS, "query"));
+        List<JobQuery.Table> tables = new ArrayList<>();
+        for (String key : new TreeSet<>(keys)) {
+            if (key.startsWith(JobQuery.TABLES)) {
+                String name = key.substring(JobQuery.TABLES.length());
+                known.addAll(List.of(key, "columns." + name, "formats." + name));
+                tables.add(new JobQuery.Table(
+                        name,
+                        options.text(key),
+                        options.find("columns." + name).orElse(""),
+                        options.find("formats." + name).orElse("")));
+            }
+        }
+        if (tables.isEmpty()) {
+            throw options.wrong(
+                    "tables", "is missing; it names the files of the query, as in {edges: /data/e.parquet}");
+        }
+        QueryEdges edges = new QueryEdges(new JobQuery(options.only(known).text("query"), tables), schema);
+        return hasTextIds(options) ? edges.withTextIds() : edges;
+    }
+
     private static GraphSource edges(Options options, Schema schema) {
         Set<String> known = new TreeSet<>(TextFormat.OPTIONS);
-        known.addAll(Set.of(TYPE, PATH, "vertices", "columns", "vertex-column", "adjacency"));
+        known.addAll(Set.of(TYPE, PATH, IDS, "vertices", "columns", "vertex-column", "adjacency"));
         boolean isInBucket = options.find(PATH).filter(ObjectPath::is).isPresent();
         if (isInBucket) {
             known.add(BucketEdges.ETAGS);

@@ -1,7 +1,7 @@
 package dev.hypha.graph;
 
 import dev.hypha.graph.GraphException.Kind;
-import dev.hypha.graph.internal.Failures;
+import dev.hypha.graph.internal.Warnings;
 import dev.hypha.graph.internal.cluster.GraphMaster;
 import dev.hypha.jobs.internal.JobChange;
 import dev.hypha.jobs.internal.JobException;
@@ -10,10 +10,13 @@ import dev.hypha.jobs.internal.MasterRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A job on a cluster, as the master knows it. Every method sends a request to the master. All methods may be called
 /// from any thread.
 public final class SubmittedJob {
+    private static final Logger LOG = LoggerFactory.getLogger(SubmittedJob.class);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     /// The time in which a new master, which may have no records, can learn of the job from its driver.
@@ -21,12 +24,10 @@ public final class SubmittedJob {
 
     private final GraphMaster master;
     private final String id;
-    private final String name;
 
     SubmittedJob(GraphMaster master, JobStatus status) {
         this.master = master;
         this.id = status.id();
-        this.name = status.name();
     }
 
     /// The job's unique id.
@@ -125,6 +126,16 @@ public final class SubmittedJob {
         public Log {
             lines = List.copyOf(lines);
         }
+
+        /// The warnings among the lines, such as that a limit has cut the job off.
+        ///
+        /// @return each once, beginning with its code
+        public List<String> warnings() {
+            return lines.stream()
+                    .flatMap(line -> Warnings.in(line).stream())
+                    .distinct()
+                    .toList();
+        }
     }
 
     /// Pauses the job at the next barrier between supersteps, after a checkpoint if it makes any; workers keep
@@ -169,7 +180,7 @@ public final class SubmittedJob {
         };
     }
 
-    /// Waits for the job's end.
+    /// Waits for the job's end, and logs its warnings in this process.
     ///
     /// @return the statistics of the job
     /// @throws GraphException if it failed or was cancelled, or no master answers; the message has the reason
@@ -178,11 +189,18 @@ public final class SubmittedJob {
         while (true) {
             JobStatus status = status();
             if (status.state().isEnd()) {
-                JobEnd end = status.end()
-                        .orElseThrow(() -> new GraphException(Kind.FAILED, "the job '" + name + "' left no result"));
-                return end.result().orElseThrow(() -> Failures.of(end.failure()));
+                logWarnings();
+                return status.resultOrThrow();
             }
             Thread.sleep(PAUSE);
+        }
+    }
+
+    private void logWarnings() throws InterruptedException {
+        try {
+            log(0).warnings().forEach(warning -> LOG.warn("{} (job {})", warning, id));
+        } catch (GraphException e) {
+            LOG.debug("the log of the job {} cannot be read", id, e); // its result is known all the same
         }
     }
 }

@@ -26,6 +26,15 @@ public interface Superstep {
     /// @return the number of distinct edges; of an undirected graph, all edges of the vertex
     int outDegree(int vertex);
 
+    /// The sum of the weights of the edges that leave a vertex, for a [DoubleVertexProgram] that
+    /// [needs weights][GraphProgram#needsEdgeWeights].
+    ///
+    /// @param vertex the vertex's number
+    /// @return the sum; for other programs each edge counts 1
+    default double outWeight(int vertex) {
+        return outDegree(vertex);
+    }
+
     /// Adds a number to an aggregator.
     ///
     /// @param aggregator its position in [GraphProgram#aggregators]

@@ -2,6 +2,7 @@ package dev.hypha.graph;
 
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.internal.edges.EdgeParts;
+import dev.hypha.graph.internal.edges.TextIdFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,6 +32,13 @@ public record TextEdges(Optional<Path> vertices, Path edges, boolean directed, b
                     Kind.SPECIFICATION,
                     "source.adjacency is for graphs without weights, as its lines have none, and graph.weighted is true");
         }
+    }
+
+    /// The same files with ids that are texts, such as accounts or addresses.
+    ///
+    /// @return the source
+    public TextIdSource withTextIds() {
+        return new TextIdFiles(this);
     }
 
     @Override

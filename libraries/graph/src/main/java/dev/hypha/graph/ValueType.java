@@ -1,5 +1,6 @@
 package dev.hypha.graph;
 
+import dev.hypha.graph.internal.ResultLines;
 import java.io.IOException;
 
 /// Converts values of one type to bytes and back. Must be the same on all nodes.
@@ -67,4 +68,12 @@ public interface ValueType<T> {
     /// @throws IOException if it cannot be read, or is not a valid value
     /// @throws InterruptedException if interrupted while waiting for bytes
     T read(ColumnReader in) throws IOException, InterruptedException;
+
+    /// The text of a value in a file of results.
+    ///
+    /// @param value the value, which is not null
+    /// @return by default its `toString`, and for an array its elements, as in `[1,2,3]`
+    default String toResultText(T value) {
+        return ResultLines.textOf(value);
+    }
 }

@@ -2,6 +2,7 @@ package dev.hypha.graph;
 
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// A program in Pregel's own model: vertices have values of any type, and send messages of any type to any vertices.
 /// Values and messages are objects, so this is several times slower than the primitive kinds.
@@ -22,7 +23,8 @@ public non-sealed interface VertexProgram<V, M> extends GraphProgram {
     /// @return their type
     ValueType<M> messageType();
 
-    /// Combines two messages for the same vertex into one, if that is possible.
+    /// Combines two messages for the same vertex into one, if that is possible. The function gets copies of the
+    /// messages, so it may change and return one of them.
     ///
     /// @return an associative and commutative operation, or empty
     default Optional<BinaryOperator<M>> combiner() {
@@ -42,6 +44,15 @@ public non-sealed interface VertexProgram<V, M> extends GraphProgram {
     /// @param messages the messages that it has received. Those sent to all neighbours are in the order of the
     ///     senders' partition and id. To be iterated once, during the call
     void compute(Vertex<V, M> vertex, Iterable<M> messages);
+
+    /// Converts the last value of a vertex to what the sink gets.
+    ///
+    /// @param value the value
+    /// @param ids gives the ids of vertices that the value names
+    /// @return the value itself by default; a [ResultRow] for several columns
+    default @Nullable Object result(V value, VertexIds ids) {
+        return value;
+    }
 
     /// The context of a vertex during a superstep.
     ///

@@ -103,7 +103,7 @@ class JobFileTest {
                 "', path: /data/checkpoints'    | ''                             | checkpoint.path is missing",
                 "'store: file, path: /data/checkpoints' | 'store: memory'         | checkpoint.store is one that the nodes of a job share",
                 "'store: file'                  | 'store: rocksdb'               | checkpoint.store is one that the nodes of a job share",
-                "'type: files, '                | 'type: printer, '              | sink.type is files or none",
+                "'type: files, '                | 'type: printer, '              | sink.type is one of [collected, files, none]",
                 "'{type: rmat, scale: 10'       | 'x, {type: rmat'               | the job is no YAML or JSON",
             })
     void whatIsWrongIsSaidWithItsPath(String right, String wrong, String message) {
@@ -134,7 +134,7 @@ class JobFileTest {
                 "graph.directed is true or false, was 'perhaps'",
                 "algorithm.iterations is a whole number, was 'many'",
                 "algorithm.depth is unknown",
-                "sink.type is files or none, was 'printer'",
+                "sink.type is one of [collected, files, none], was 'printer'",
                 "execution.partitions is a whole number, was 'x'",
                 "checkpoint.store is missing",
                 "state.path is for stores on a disk")) {

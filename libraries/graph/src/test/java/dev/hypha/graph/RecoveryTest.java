@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.MemoryCheckpointStore;
 import dev.hypha.graph.GraphException.Kind;
+import dev.hypha.graph.GraphSource.EdgeConsumer;
+import dev.hypha.graph.GraphSource.VertexConsumer;
 import dev.hypha.graph.JobProgress.Phase;
 import dev.hypha.graph.algorithms.BreadthFirstSearch;
 import dev.hypha.graph.algorithms.ClusteringCoefficient;
@@ -14,6 +16,7 @@ import dev.hypha.graph.algorithms.CommunityDetection;
 import dev.hypha.graph.algorithms.ConnectedComponents;
 import dev.hypha.graph.algorithms.PageRank;
 import dev.hypha.graph.algorithms.ShortestPaths;
+import dev.hypha.graph.algorithms.StrongComponents;
 import dev.hypha.graph.algorithms.TriangleCount;
 import dev.hypha.graph.internal.edges.LongIndex;
 import dev.hypha.graph.internal.engine.DriverEffect;
@@ -46,7 +49,9 @@ public class RecoveryTest {
                 new ShortestPaths(firstVertex()),
                 new CommunityDetection(6),
                 new ClusteringCoefficient(),
-                new TriangleCount());
+                new TriangleCount(),
+                new PageRank(0.85, 9).weighted(),
+                new StrongComponents());
     }
 
     /// A generated graph with weights, and long paths beside it.

@@ -23,4 +23,11 @@ public record BreadthFirstSearch(long source) implements LongRelaxation {
         return Optional.of(
                 "algorithm.source is " + source + ", and the graph has no such vertex; name one that it has");
     }
+
+    /// The same search with the vertex before each on its path.
+    ///
+    /// @return the program
+    public PathTree withPredecessors() {
+        return new PathTree(source, false);
+    }
 }

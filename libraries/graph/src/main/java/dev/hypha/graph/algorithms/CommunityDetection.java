@@ -5,6 +5,7 @@ import dev.hypha.graph.Direction;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.LongVertexProgram;
 import dev.hypha.graph.Superstep;
+import java.util.Set;
 
 /// Community detection by label propagation, deterministic and synchronous.
 ///
@@ -55,5 +56,15 @@ public record CommunityDetection(int iterations) implements LongVertexProgram {
     @Override
     public long compute(Superstep superstep, int vertex, long value, long combined) {
         return combined;
+    }
+
+    @Override
+    public boolean valuesAreVertices() {
+        return true;
+    }
+
+    @Override
+    public Set<String> changeableParameters() {
+        return Set.of("iterations");
     }
 }

@@ -15,4 +15,9 @@ public record ConnectedComponents() implements LongRelaxation {
     public long initial(Superstep superstep, int vertex) {
         return superstep.id(vertex);
     }
+
+    @Override
+    public boolean valuesAreVertices() {
+        return true;
+    }
 }

@@ -5,6 +5,7 @@ import dev.hypha.graph.DoubleVertexProgram;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.Superstep;
 import java.util.List;
+import java.util.Set;
 
 /// PageRank with a fixed number of iterations, in which the rank of vertices without outgoing edges is distributed
 /// over all vertices.
@@ -26,6 +27,38 @@ public record PageRank(double damping, int iterations) implements DoubleVertexPr
                     "pagerank has a damping of 0 to 1 and at least 0 iterations, was " + damping + " and "
                             + iterations);
         }
+    }
+
+    /// PageRank in which each edge carries its share of the weights that leave its source.
+    ///
+    /// @return the program
+    public CustomPageRank weighted() {
+        return custom().weighted();
+    }
+
+    /// Personalized PageRank: every random jump leads to one of the seeds.
+    ///
+    /// @param seeds the numbers of at least one vertex
+    /// @return the program
+    public CustomPageRank seeds(long... seeds) {
+        return custom().seeds(seeds);
+    }
+
+    /// PageRank that ends as soon as the ranks have settled, and warns if the iterations do not suffice for that.
+    ///
+    /// @param tolerance for the sum of the absolute changes of all ranks in an iteration
+    /// @return the program
+    public CustomPageRank tolerance(double tolerance) {
+        return custom().tolerance(tolerance);
+    }
+
+    private CustomPageRank custom() {
+        return new CustomPageRank(damping, iterations, 0, false, List.of());
+    }
+
+    @Override
+    public Set<String> changeableParameters() {
+        return Set.of("iterations");
     }
 
     @Override

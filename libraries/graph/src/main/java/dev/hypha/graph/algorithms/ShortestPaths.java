@@ -18,4 +18,11 @@ public record ShortestPaths(long source) implements DoubleRelaxation {
         return Optional.of(
                 "algorithm.source is " + source + ", and the graph has no such vertex; name one that it has");
     }
+
+    /// The same search with the vertex before each on its path.
+    ///
+    /// @return the program
+    public PathTree withPredecessors() {
+        return new PathTree(source, true);
+    }
 }

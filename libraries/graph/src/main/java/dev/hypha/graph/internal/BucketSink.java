@@ -2,6 +2,7 @@ package dev.hypha.graph.internal;
 
 import static dev.hypha.graph.internal.ResultLines.COMPLETE;
 import static dev.hypha.graph.internal.ResultLines.NAME;
+import static dev.hypha.graph.internal.ResultLines.OWNER;
 import static dev.hypha.graph.internal.ResultLines.STAGING;
 import static dev.hypha.graph.internal.ResultLines.name;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -26,10 +27,12 @@ import java.util.stream.IntStream;
 /// Writes the files of a [dev.hypha.graph.FileSink] as objects. The worker that finds all partitions staged claims
 /// them, and lets the store copy them to their places.
 public record BucketSink(ObjectPath prefix) implements GraphSink {
-    /// Says which parts are those of graph jobs: a version, their number, and the job that began to publish last.
-    private static final String OWNER = STAGING + "/owner";
-
     private static final Pattern OWNED = Pattern.compile("(?s)1 ([0-9]{1,9}) .*");
+
+    @Override
+    public boolean takesTextIds() {
+        return true;
+    }
 
     @Override
     public Writer open(Part part) throws IOException {
@@ -37,22 +40,17 @@ public record BucketSink(ObjectPath prefix) implements GraphSink {
         ObjectPath ofJob = prefix.resolve(STAGING + "/" + part.job());
         ObjectPath staged = ofJob.resolve(part.run().replace('/', '-'));
         ObjectWriter object = new ObjectWriter(store, staged.resolve(name(part.partition())));
-        BufferedWriter out = new BufferedWriter(new OutputStreamWriter(object, UTF_8));
-        return new Writer() {
+        return new LineWriter(new BufferedWriter(new OutputStreamWriter(object, UTF_8))) {
             @Override
-            public void write(long vertex, Object value) throws IOException {
-                ResultLines.write(out, vertex, value);
-            }
-
-            @Override
-            public void complete() throws IOException {
-                out.flush();
+            protected boolean stage() throws IOException {
+                boolean publishes = false;
                 object.publish();
                 ObjectPath claim = staged.resolve("claim");
                 if (parts(store, staged).size() == part.partitions()
                         && store.saveIf(claim, Optional.empty(), new byte[1])) {
                     // The claim is free again after another worker has published them.
-                    if (parts(store, staged).size() == part.partitions()) {
+                    publishes = parts(store, staged).size() == part.partitions();
+                    if (publishes) {
                         publish(store, staged, part);
                         store.delete(store.list(ofJob).stream()
                                 .map(StoredObject::path)
@@ -61,6 +59,7 @@ public record BucketSink(ObjectPath prefix) implements GraphSink {
                     }
                     store.delete(List.of(claim));
                 }
+                return publishes;
             }
 
             @Override

@@ -7,8 +7,10 @@ import dev.hypha.graph.GraphProgram;
 import dev.hypha.graph.GraphSink;
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.JobSpec;
+import dev.hypha.graph.VertexIds;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.util.List;
 
 /// The access that the engine has to public types, and programs do not have.
 ///
@@ -51,7 +53,10 @@ public abstract class EngineAccess {
     public abstract GraphSource source(JobSpec spec);
 
     /// Creates the program of a job.
-    public abstract GraphProgram program(JobSpec spec);
+    public abstract GraphProgram program(JobSpec spec, VertexIds ids);
+
+    /// Warns of each provider that a job may mean, and does not get.
+    public abstract List<String> namesakes(JobSpec spec);
 
     /// Opens the destination of a job's results.
     public abstract GraphSink sink(JobSpec spec);

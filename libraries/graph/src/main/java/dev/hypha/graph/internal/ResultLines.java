@@ -1,14 +1,24 @@
 package dev.hypha.graph.internal;
 
-import java.io.IOException;
-import java.io.Writer;
+import java.lang.reflect.Array;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// The names and lines of results, in folders and in buckets.
+/// The names and texts of results, in folders and in buckets.
 public final class ResultLines {
     public static final String COMPLETE = "_SUCCESS";
     public static final String STAGING = ".staging";
+
+    /// The file that a folder has once a job has published there.
+    public static final String LOCK = STAGING + "/lock";
+
+    /// Says which parts in a bucket are those of graph jobs: a version, their number, and the job that began to
+    /// publish last.
+    public static final String OWNER = STAGING + "/owner";
+
     public static final Pattern NAME = Pattern.compile("part-(\\d{5,})");
 
     private ResultLines() {}
@@ -17,10 +27,12 @@ public final class ResultLines {
         return String.format(Locale.ROOT, "part-%05d", partition);
     }
 
-    public static void write(Writer out, long vertex, Object value) throws IOException {
-        out.write(Long.toString(vertex));
-        out.write(' ');
-        out.write(value.toString());
-        out.write('\n');
+    /// The default text of a value.
+    public static String textOf(@Nullable Object value) {
+        return value != null && value.getClass().isArray()
+                ? IntStream.range(0, Array.getLength(value))
+                        .mapToObj(at -> textOf(Array.get(value, at)))
+                        .collect(Collectors.joining(",", "[", "]"))
+                : String.valueOf(value);
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A file, a folder or a place in a bucket that a job uses.
@@ -26,6 +27,16 @@ public record JobPath(String text, int depth) {
 
     /// Operating systems give up at about this number.
     private static final int LINKS_MAX = 64;
+
+    private static final Pattern KEY =
+            Pattern.compile(".*(path|folder|(?<!pro)file|(?<!al)location)|secretfiles|refusedto");
+
+    /// Whether an option holds a path, also one of an extension.
+    ///
+    /// @param key its name in lower case, without hyphens and underscores
+    public static boolean isNamedBy(String key) {
+        return KEY.matcher(key).matches();
+    }
 
     /// An output, a store, or a single file.
     public static JobPath of(String text) {

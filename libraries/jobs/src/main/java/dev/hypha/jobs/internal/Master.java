@@ -36,7 +36,8 @@ final class Master {
     /// How long a master without the records of its predecessor waits for the reports of running drivers.
     static final Duration LEARNING = Duration.ofSeconds(3);
 
-    /// The maximum number of ended jobs that are kept.
+    /// The maximum number of ended jobs that are kept: of those that could continue from a checkpoint, and of the
+    /// others. So short jobs never displace the checkpoints of a long one.
     static final int ENDED_MAX = 100;
 
     private final Map<String, MasterJob> jobs = new LinkedHashMap<>();
@@ -44,6 +45,7 @@ final class Master {
     private final Slots slots = new Slots();
     private final List<MasterEffect> effects = new ArrayList<>();
     private Instant learnsUntil = Instant.MIN;
+    private long ends;
 
     /// A master that continues with the records of a previous one. Drivers of running jobs have [#DRIVER_SILENCE]
     /// to report that they are alive.
@@ -188,8 +190,10 @@ final class Master {
         job.record = job.record.ended(end);
         job.journal.add(now, end.how().text() + (end.failure().isEmpty() ? "" : ": " + end.failure()));
         effects.add(new MasterEffect.Save(job.record));
+        job.endNumber = ++ends;
         List<MasterJob> over = jobs.values().stream()
-                .filter(each -> each.record.state().isEnd())
+                .filter(each -> each.record.state().isEnd() && each.keepsCheckpoints() == job.keepsCheckpoints())
+                .sorted(Comparator.comparingLong(each -> each.endNumber))
                 .toList();
         for (MasterJob old : over.subList(0, Math.max(0, over.size() - ENDED_MAX))) {
             jobs.remove(old.record.id());

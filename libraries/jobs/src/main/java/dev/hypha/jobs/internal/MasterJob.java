@@ -11,6 +11,9 @@ final class MasterJob {
     Instant heard;
     Instant driven;
 
+    /// Counts the ends that this master has seen; 0 if the job has ended under an earlier one.
+    long endNumber;
+
     @Nullable
     JobNews news;
     /// The ended record for which a cancel has come.
@@ -21,6 +24,11 @@ final class MasterJob {
         this.record = record;
         this.heard = now;
         this.driven = now;
+    }
+
+    /// Whether the job, once it has ended, could continue from a checkpoint.
+    boolean keepsCheckpoints() {
+        return record.state() != JobState.DONE && record.plan().checkpoints().isPermanent();
     }
 
     DriverId driver() {

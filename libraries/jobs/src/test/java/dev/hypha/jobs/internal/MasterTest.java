@@ -211,6 +211,46 @@ class MasterTest {
         assertTrue(stored.containsKey("ranks-00001102"));
     }
 
+    private static void runShortJobs(Master master, int first, int count) {
+        for (int i = first; i < first + count; i++) {
+            String id = submit(master, "0000" + i).id();
+            master.on(new MasterRequest.Ended(new DriverId(id, 1), RESULT), BEGIN);
+        }
+    }
+
+    private static boolean knows(Master master, String id) {
+        return master.views().stream().anyMatch(job -> job.id().equals(id));
+    }
+
+    @Test
+    void aLongJobIsForgottenByTheTimeOfItsEnd() {
+        Master master = new Master(List.of(), BEGIN);
+        String id = submit(master, "00000001").id();
+        runShortJobs(master, 1000, Master.ENDED_MAX);
+
+        master.on(new MasterRequest.Ended(new DriverId(id, 1), RESULT), BEGIN);
+        runShortJobs(master, 2000, Master.ENDED_MAX - 1);
+        assertTrue(knows(master, id));
+
+        runShortJobs(master, 3000, 1);
+        assertFalse(knows(master, id));
+    }
+
+    @Test
+    void jobsThatSucceedNeverDisplaceTheCheckpointsOfOneThatFailed() {
+        Master master = new Master(List.of(), BEGIN);
+        PlainJob lasting = new PlainJob("lasting", new StoreSettings("file", Map.of("path", "/checkpoints")));
+        String id = views(master.on(new MasterRequest.Submit("00000001", lasting), BEGIN))
+                .getFirst()
+                .id();
+        master.on(new MasterRequest.Ended(new DriverId(id, 1), new PlainJob.Ending(JobState.FAILED, "x")), BEGIN);
+
+        runShortJobs(master, 1000, 2 * Master.ENDED_MAX);
+
+        assertTrue(knows(master, id));
+        assertEquals(Master.ENDED_MAX + 1, master.views().size());
+    }
+
     /// A cluster in which anything is lost at any time.
     private static final class World {
         private final Random random;

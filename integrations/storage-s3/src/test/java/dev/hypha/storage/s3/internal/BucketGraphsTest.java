@@ -134,6 +134,28 @@ class BucketGraphsTest {
     }
 
     @Test
+    void textIdsAndQueriesReadObjectsAndLeaveResultsOut() throws Exception {
+        Server.put(top.resolve("links/day-1.csv"), "source,target\nann,bo\ncy,di\n");
+        String files = "{type: edges, ids: text, path: '" + top + "/links'}";
+        String query = "{type: query, ids: text, query: from links, tables: {links: '" + top + "/links/day-*'}}";
+
+        for (String source : List.of(files, files, query)) { // the second finds the results of the first
+            var _ = GraphCluster.submit(cluster.client(), JobFile.parse("""
+                            name: parts
+                            source: %s
+                            algorithm: wcc
+                            sink: {type: files, path: '%s/links/parts'}
+                            execution: {workers: 1, partitions: 1}
+                            """.formatted(source, top)))
+                    .join();
+
+            assertEquals(
+                    "id,value\n\"ann\",ann\n\"bo\",ann\n\"cy\",cy\n\"di\",cy\n",
+                    Server.text(top.resolve("links/parts/part-00000")));
+        }
+    }
+
+    @Test
     void messagesNameObjectsAndThoseOfOthersStay() throws IOException {
         assertHas(failure(), "cannot start", "there is no object " + top + "/edges");
         Server.put(top.resolve("edges"), "1 2\n2 x\n");

@@ -12,6 +12,7 @@ import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.internal.BucketSink;
 import dev.hypha.graph.internal.Failures;
 import dev.hypha.graph.internal.edges.BucketEdges;
+import dev.hypha.graph.internal.edges.TextIdFiles;
 import dev.hypha.jobs.internal.JobCheck;
 import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobUser;
@@ -28,7 +29,8 @@ public final class BucketFunctions {
     ///
     /// @throws GraphException if a bucket cannot be used
     public static JobSpec pinned(DistributedRuntime runtime, JobSpec spec) throws InterruptedException {
-        if (!(access().source(spec) instanceof BucketEdges) && !(access().sink(spec) instanceof BucketSink)) {
+        if (!(TextIdFiles.filesOf(access().source(spec)) instanceof BucketEdges)
+                && !(access().sink(spec) instanceof BucketSink)) {
             return spec;
         }
         try {
@@ -60,7 +62,7 @@ public final class BucketFunctions {
         Map<String, String> source = new HashMap<>(spec.source());
         try {
             ObjectStore store = ObjectStore.get();
-            if (access().source(spec) instanceof BucketEdges edges) {
+            if (TextIdFiles.filesOf(access().source(spec)) instanceof BucketEdges edges) {
                 store.checkReading(edges.paths().getFirst());
                 source.put(BucketEdges.ETAGS, String.join(" ", edges.currentEtags()));
             }

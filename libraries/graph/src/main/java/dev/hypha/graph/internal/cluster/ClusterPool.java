@@ -54,6 +54,9 @@ final class ClusterPool implements WorkerPool {
     /// Ends it if they can also compare their fingerprints.
     static final String COMPARES = "f" + READS_TOGETHER;
 
+    /// Ends it if they also take part in the further rounds of [Features#GRAPH_ROUNDS].
+    static final String HAS_ROUNDS = "r" + COMPARES;
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /// The time after which the log reports what the job waits for.
@@ -118,9 +121,7 @@ final class ClusterPool implements WorkerPool {
         }
         List<NodeId> nodes = awaitSlots(execution);
         List<Integer> owners = Assignment.among(nodes.size(), plan.owners());
-        String abilities = allHave(nodes, Features.GRAPH_FINGERPRINTS)
-                ? COMPARES
-                : allHave(nodes, Features.EDGE_EXCHANGE) ? READS_TOGETHER : "";
+        String abilities = abilitiesOf(nodes);
         for (int worker = 0; worker < nodes.size(); worker++) {
             WorkerStart start = new WorkerStart(
                     master.id().job(),
@@ -134,6 +135,15 @@ final class ClusterPool implements WorkerPool {
         }
         remotes.forEach(Remote::start);
         return nodes.size();
+    }
+
+    private String abilitiesOf(List<NodeId> nodes) {
+        if (allHave(nodes, Features.GRAPH_ROUNDS)) {
+            return HAS_ROUNDS;
+        } else if (allHave(nodes, Features.GRAPH_FINGERPRINTS)) {
+            return COMPARES;
+        }
+        return allHave(nodes, Features.EDGE_EXCHANGE) ? READS_TOGETHER : "";
     }
 
     private boolean allHave(List<NodeId> nodes, long feature) {

@@ -29,10 +29,12 @@ import dev.hypha.graph.internal.edges.SameGraph;
 import dev.hypha.graph.internal.edges.SourceWarnings;
 import dev.hypha.graph.internal.edges.Topology;
 import dev.hypha.graph.internal.edges.TopologyLoader;
+import dev.hypha.graph.internal.edges.UnreadIds;
 import dev.hypha.graph.internal.engine.Driver;
 import dev.hypha.graph.internal.engine.DriverEvent;
 import dev.hypha.graph.internal.engine.DriverLoop;
 import dev.hypha.graph.internal.engine.FatalFailures;
+import dev.hypha.graph.internal.engine.IgnoredWeights;
 import dev.hypha.graph.internal.engine.Worker;
 import dev.hypha.jobs.internal.DrainWatch;
 import dev.hypha.jobs.internal.DriverId;
@@ -110,14 +112,17 @@ public final class EngineFunctions {
                 () -> OpenStore.of(spec, master.id().job()),
                 () -> master.order() == DriverOrder.CANCEL,
                 master::note)) {
-            SourceWarnings.of(access().source(spec)).forEach(master::note);
+            GraphSource source = access().source(spec);
+            SourceWarnings.of(source).forEach(master::note);
             ExecutionPlan plan = ExecutionPlan.of(spec);
-            GraphProgram program = access().program(spec);
+            GraphProgram program = access().program(spec, UnreadIds.of(source));
+            IgnoredWeights.warning(source, program).ifPresent(master::note);
+            access().namesakes(spec).forEach(master::note);
             int supersteps = access().supersteps(plan);
             Driver driver = new Driver(program, supersteps, plan.checkpointEvery(), RECOVERIES_MAX);
             ClusterPool pool =
                     new ClusterPool(task, spec, plan, reports, start -> EngineFunctionsCalls.work(spec, start));
-            DriverLoop loop = new DriverLoop(driver, pool, plan.owners().size(), store.catalog(), reports);
+            DriverLoop loop = new DriverLoop(driver, pool, plan.owners().size(), store.catalog(), reports).onCluster();
             reports.begin(order -> loop.tell(event(order)), Math.min(supersteps, program.superstepsMax()));
             return new JobEnd(Optional.of(loop.run()), "");
         } catch (GraphException | CheckpointException e) {
@@ -203,7 +208,7 @@ public final class EngineFunctions {
 
     private static Worker worker(
             TaskContext task, JobSpec spec, WorkerStart start, Links links, OpenStore store, ChannelSender reports) {
-        Worker.Run run = new Worker.Run(start.job(), start.run());
+        Worker.Run run = new Worker.Run(start.job(), start.run(), !start.run().endsWith(ClusterPool.HAS_ROUNDS));
         return new Worker(
                 job(task, spec, start),
                 run,
@@ -227,13 +232,12 @@ public final class EngineFunctions {
     }
 
     private static Worker.Job job(TaskContext task, JobSpec spec, WorkerStart start) {
-        GraphSource source = access().source(spec);
         Partitioner partitioner = Partitioner.of(spec.execution().partitioner());
         return new Worker.Job(
-                source,
-                access().program(spec),
+                access().source(spec),
+                ids -> access().program(spec, ids),
                 access().sink(spec),
-                (assignment, needs, space, links) -> {
+                (source, assignment, needs, space, links) -> {
                     Topology part = TopologyLoader.load(
                             source,
                             partitioner,

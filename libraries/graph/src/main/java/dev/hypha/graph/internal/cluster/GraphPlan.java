@@ -6,11 +6,13 @@ import dev.hypha.graph.JobEnd;
 import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.MasterSettings;
 import dev.hypha.graph.internal.EngineAccess;
+import dev.hypha.graph.internal.edges.JobQuery;
 import dev.hypha.jobs.internal.JobEnding;
 import dev.hypha.jobs.internal.JobPath;
 import dev.hypha.jobs.internal.JobPlan;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.text.Options;
 import dev.hypha.text.internal.FileSet;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +59,7 @@ public record GraphPlan(JobSpec spec) implements JobPlan {
     public List<JobPath> paths() {
         List<JobPath> paths = new ArrayList<>(checkpoints().paths());
         sources().forEach(each -> paths.add(input(each)));
-        Stream.ofNullable(spec.sink().get("path")).forEach(each -> paths.add(JobPath.of(each)));
+        pathsIn(spec.sink()).forEach(each -> paths.add(JobPath.of(each)));
         if (!spec.state().path().isEmpty()) {
             paths.add(JobPath.of(spec.state().path()));
         }
@@ -67,12 +69,22 @@ public record GraphPlan(JobSpec spec) implements JobPlan {
     private Stream<String> sources() {
         Map<String, String> source = spec.source();
         if (!"graphalytics".equals(source.get("type"))) {
-            return Stream.of("path", "vertices").flatMap(key -> Stream.ofNullable(source.get(key)));
+            return pathsIn(source);
         }
         return EngineAccess.access().source(spec) instanceof EdgeListSource pair
                 ? Stream.concat(Stream.of(pair.edges()), pair.vertices().stream())
                         .map(Path::toString)
                 : Stream.of(".e", ".v").map(suffix -> source.get("path") + suffix);
+    }
+
+    private static Stream<String> pathsIn(Map<String, String> section) {
+        boolean isQuery = "query".equals(section.get("type"));
+        return section.keySet().stream()
+                .filter(key -> isQuery
+                        ? key.startsWith(JobQuery.TABLES)
+                        : key.equals("vertices") || JobPath.isNamedBy(Options.bare(key)))
+                .sorted()
+                .map(key -> section.getOrDefault(key, ""));
     }
 
     private static JobPath input(String path) {

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The columns in which a row has the parts of an edge.
 ///
@@ -73,12 +74,51 @@ record EdgeColumns(int source, int target, int weight, int type, int width, bool
         return hasChosen || (!Collections.disjoint(names, SOURCES) && !Collections.disjoint(names, TARGETS));
     }
 
+    /// Whether a row has the name of the column of ids in a file of vertices.
+    static boolean nameVertices(List<String> row, Optional<String> column) {
+        Set<String> names = column.map(EdgeColumns::bare)
+                .filter(name -> !name.matches("[0-9]*"))
+                .map(Set::of)
+                .orElse(VERTICES);
+        return row.stream().map(EdgeColumns::bare).anyMatch(names::contains);
+    }
+
+    /// The columns of a table that has just one of each usual name.
+    static Optional<EdgeColumns> ofUsualNames(List<String> header, boolean isWeighted) {
+        List<Integer> sources = matching(header, SOURCES);
+        List<Integer> targets = matching(header, TARGETS);
+        List<Integer> weights = isWeighted ? matching(header, WEIGHTS) : List.of(NONE);
+        if (sources.size() != 1 || targets.size() != 1) {
+            return Optional.empty();
+        } else if (weights.isEmpty() && header.size() == 3) {
+            weights = List.of(3 - sources.getFirst() - targets.getFirst());
+        }
+        return weights.size() == 1
+                ? Optional.of(new EdgeColumns(
+                        sources.getFirst(), targets.getFirst(), weights.getFirst(), NONE, header.size(), true))
+                : Optional.empty();
+    }
+
+    /// Whether the usual names in a header, if any, stand in the order of source, target and weight.
+    static boolean areInUsualOrder(List<String> header) {
+        List<Set<String>> names = List.of(SOURCES, TARGETS, WEIGHTS);
+        return IntStream.range(0, names.size())
+                .allMatch(place -> matching(header, names.get(place)).stream().allMatch(found -> found == place));
+    }
+
+    private static List<Integer> matching(List<String> header, Set<String> names) {
+        return IntStream.range(0, header.size())
+                .filter(each -> names.contains(bare(header.get(each))))
+                .boxed()
+                .toList();
+    }
+
     private static String bare(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}0-9]", "");
     }
 
     /// Source, target and perhaps the weight, in this order.
-    private static EdgeColumns firstColumns(boolean isWeighted) {
+    static EdgeColumns firstColumns(boolean isWeighted) {
         return new EdgeColumns(0, 1, isWeighted ? 2 : NONE, NONE, isWeighted ? 3 : 2, false);
     }
 
@@ -105,12 +145,7 @@ record EdgeColumns(int source, int target, int weight, int type, int width, bool
     }
 
     private static Optional<Integer> find(TextRows rows, Set<String> names) {
-        List<Integer> found = new ArrayList<>();
-        for (int each = 0; each < rows.header().size(); each++) {
-            if (names.contains(bare(rows.header().get(each)))) {
-                found.add(each);
-            }
-        }
+        List<Integer> found = matching(rows.header(), names);
         if (found.size() > 1) {
             throw unclear(
                     rows,

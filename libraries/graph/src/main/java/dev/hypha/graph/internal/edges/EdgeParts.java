@@ -51,7 +51,7 @@ public record EdgeParts(TextEdges source, List<Path> edges, List<Path> vertices,
                 : List.of(path);
     }
 
-    private static FileSet setOf(String path) {
+    static FileSet setOf(String path) {
         try {
             return FileSet.of(path);
         } catch (PatternSyntaxException e) {
@@ -86,7 +86,7 @@ public record EdgeParts(TextEdges source, List<Path> edges, List<Path> vertices,
                     + ", and none with content below it; check the path, and mind its letter case");
         }
         notes.addAll(chosen.notes());
-        return chosen.files();
+        return ResultsInSources.leaveOut(setOf(path), chosen.files(), notes);
     }
 
     private EdgeReader readerOf(Path part) {
@@ -109,17 +109,24 @@ public record EdgeParts(TextEdges source, List<Path> edges, List<Path> vertices,
                 .stream()
                         .limit(CHECKED_MAX)
                         .forEach(part -> warnings.addAll(readerOf(part).warnings()));
-        if (byHeader.size() > 1) {
-            warnings.add(byHeader.entrySet().stream()
-                    .limit(2)
-                    .map(each -> each.getValue() + " has "
-                            + (each.getKey().isEmpty() ? "no header" : "the columns " + each.getKey()))
-                    .collect(Collectors.joining(
-                            ", but ",
-                            "",
-                            "; both are read as edges, so choose the parts by a pattern, or give each the header")));
-        }
+        noteOnHeaders(byHeader).ifPresent(warnings::add);
         return List.copyOf(warnings);
+    }
+
+    /// Says that parts have different headers.
+    static Optional<String> noteOnHeaders(SequencedMap<Set<String>, Path> byHeader) {
+        return byHeader.size() < 2
+                ? Optional.empty()
+                : Optional.of(
+                        byHeader.entrySet().stream()
+                                .limit(2)
+                                .map(each -> each.getValue() + " has "
+                                        + (each.getKey().isEmpty() ? "no header" : "the columns " + each.getKey()))
+                                .collect(
+                                        Collectors.joining(
+                                                ", but ",
+                                                "",
+                                                "; both are read as edges, so choose the parts by a pattern, or give each the header")));
     }
 
     @Override

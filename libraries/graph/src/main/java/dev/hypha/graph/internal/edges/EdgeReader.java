@@ -8,6 +8,7 @@ import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.GraphSource.EdgeConsumer;
 import dev.hypha.graph.GraphSource.VertexConsumer;
 import dev.hypha.graph.TextEdges;
+import dev.hypha.graph.internal.Warnings;
 import dev.hypha.text.Separator;
 import dev.hypha.text.TextException;
 import dev.hypha.text.TextFormat;
@@ -38,6 +39,10 @@ public record EdgeReader(TextEdges source) {
 
     /// What a spreadsheet leaves of a failed formula. Among neighbours it is no comment, but a lost one.
     private static final Pattern ERROR_CELL = Pattern.compile("#(N/[ADB]|NV|[¡¿]?[\\p{Lu}/0]{3,12}[!?])");
+
+    /// In the refusal of an id that is no number, or too long for one.
+    private static final Pattern NO_NUMBER =
+            Pattern.compile("must be a whole number, was '[^;]*$|; use smaller numbers$");
 
     private static final String VERTEX_REMEDY =
             "Say which column has the ids by source.vertex-column, such as 1, in a source of the type edges";
@@ -232,10 +237,18 @@ public record EdgeReader(TextEdges source) {
         return TextRows.open(file, format);
     }
 
-    private static GraphException refusal(TextException cause) {
-        GraphException made = new GraphException(Kind.SOURCE, cause.problem());
+    static GraphException refusal(TextException cause) {
+        GraphException made = new GraphException(Kind.SOURCE, cause.problem() + otherWays(cause.problem()));
         made.initCause(cause);
         return made;
+    }
+
+    private static String otherWays(String problem) {
+        if (NO_NUMBER.matcher(problem).find()) {
+            return (problem.startsWith("line 1 ") ? ". If it is a title, leave it out by source.skip. " : ". ")
+                    + Warnings.TEXT_IDS_REMEDY;
+        }
+        return problem.contains("Parquet") ? ". A source of the type query reads Parquet" : "";
     }
 
     /// @return what was left out, as the rest of a sentence that begins with the file
@@ -267,7 +280,8 @@ public record EdgeReader(TextEdges source) {
         if (IntStream.range(0, rows.size()).noneMatch(field -> hasDigit(rows, field))) {
             throw rows.refuse(
                     "it has no numbers: '" + rows.shown() + "'. If it is a title, leave it out by source.skip."
-                            + " If it names columns, no edges with whole numbers as ids follow it; is it the right file?");
+                            + " If it names columns, no edges with whole numbers as ids follow it; is it the right file? "
+                            + Warnings.TEXT_IDS_REMEDY);
         }
         FirstColumns columns = new FirstColumns(rows, source.weighted() ? 3 : 2, remedy());
         long[] ends = endsOf(!source.weighted() && rows.size() == 2 && columns.field(1) == 1, rowsMax);
@@ -305,7 +319,7 @@ public record EdgeReader(TextEdges source) {
     }
 
     /// Whether a row has content after its last expected column, except for a comment.
-    private static boolean hasMore(TextRows rows, int width) {
+    static boolean hasMore(TextRows rows, int width) {
         for (int field = width; field < rows.size(); field++) {
             if (!rows.isEmpty(field)) {
                 return !isComment(rows, field);
@@ -344,7 +358,7 @@ public record EdgeReader(TextEdges source) {
     }
 
     /// Checks the column in which Gephi writes whether an edge has a direction.
-    private void checkType(TextRows rows, int field) {
+    void checkType(TextRows rows, int field) {
         String type = rows.text(field);
         if (type.equalsIgnoreCase(source.directed() ? "undirected" : "directed")) {
             throw rows.refuse("the edge is " + type + ", and graph.directed is " + source.directed()

@@ -1,8 +1,10 @@
 package dev.hypha.graph.internal.edges;
 
 import dev.hypha.graph.Direction;
+import dev.hypha.graph.GraphException;
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.Partitioner;
+import dev.hypha.graph.internal.Descriptions;
 import dev.hypha.spi.internal.Thresholds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -92,6 +94,11 @@ abstract class EdgeRouter {
     }
 
     private void edge(long from, long to, double weight) throws IOException {
+        if (Double.isNaN(weight) && needs.weights() && !needs.pushes()) { // a search may never reach the edge
+            throw new GraphException(
+                    GraphException.Kind.SOURCE,
+                    "an edge of " + Descriptions.of(source) + " has the weight NaN; give it a number, or leave it out");
+        }
         tailIds[waiting] = from;
         headIds[waiting] = to;
         weights[waiting] = weight;

@@ -53,7 +53,7 @@ final class EdgeTable implements Edges {
     static GraphException changed() {
         return new GraphException(
                 Kind.SOURCE,
-                "the source has given other edges when it was scanned again; it must not change meanwhile");
+                "the source has given other edges when it was scanned again; it must not change meanwhile, unless its needsCopy() is true");
     }
 
     @Override

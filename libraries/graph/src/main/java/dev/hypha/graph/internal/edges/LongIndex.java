@@ -35,7 +35,7 @@ public final class LongIndex {
         return z ^ (z >>> 31);
     }
 
-    LongIndex(int expected) {
+    public LongIndex(int expected) {
         keys = new long[Math.max(expected, 16)];
     }
 
@@ -52,12 +52,12 @@ public final class LongIndex {
         return index;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
     /// The key with a number.
-    long key(int index) {
+    public long key(int index) {
         return keys[index];
     }
 
@@ -67,13 +67,13 @@ public final class LongIndex {
     }
 
     /// The key's number; a new key gets the next number.
-    int add(long key) {
+    public int add(long key) {
         int found = find(key);
         return found >= 0 ? found : append(key);
     }
 
     /// The key's number, or -1 if it has none.
-    int find(long key) {
+    public int find(long key) {
         if (direct) {
             return key >= 0 && key < table.length ? table[(int) key] - 1 : -1;
         }

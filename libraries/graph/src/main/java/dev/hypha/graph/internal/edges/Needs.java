@@ -1,8 +1,10 @@
 package dev.hypha.graph.internal.edges;
 
+import dev.hypha.graph.Combiner;
 import dev.hypha.graph.Direction;
 import dev.hypha.graph.DoubleRelaxation;
 import dev.hypha.graph.DoubleVertexProgram;
+import dev.hypha.graph.GraphException;
 import dev.hypha.graph.GraphProgram;
 import dev.hypha.graph.LongRelaxation;
 import dev.hypha.graph.LongVertexProgram;
@@ -19,7 +21,8 @@ public record Needs(Direction direction, boolean collects, boolean pushes, boole
     /// What a program of this kind reads.
     public static Needs of(GraphProgram program) {
         return switch (program) {
-            case DoubleVertexProgram it -> collecting(it.direction());
+            case DoubleVertexProgram it ->
+                it.needsEdgeWeights() ? collectingWithWeights(it) : collecting(it.direction());
             case LongVertexProgram it -> collecting(it.direction());
             case LongRelaxation it -> collectingAndPushing(it.direction());
             case DoubleRelaxation it -> pushingWithWeights(it.direction());
@@ -27,8 +30,23 @@ public record Needs(Direction direction, boolean collects, boolean pushes, boole
         };
     }
 
+    /// Whether a program cannot run on a graph without weights.
+    public static boolean requiresWeights(GraphProgram program) {
+        return program instanceof DoubleRelaxation || program.needsEdgeWeights();
+    }
+
     private static Needs collecting(Direction direction) {
         return new Needs(direction, true, false, false, false);
+    }
+
+    private static Needs collectingWithWeights(DoubleVertexProgram program) {
+        if (program.direction() != Direction.FORWARD || program.combiner() != Combiner.SUM) {
+            throw new GraphException(
+                    GraphException.Kind.SPECIFICATION,
+                    "a DoubleVertexProgram that needs weights has the direction FORWARD and the combiner SUM, were "
+                            + program.direction() + " and " + program.combiner() + "; write a VertexProgram instead");
+        }
+        return new Needs(Direction.FORWARD, true, false, true, true);
     }
 
     private static Needs collectingAndPushing(Direction direction) {

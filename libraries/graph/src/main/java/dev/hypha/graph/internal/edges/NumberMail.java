@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Sends numbers between workers in rounds of bounded size. All workers take part in each round until all have
 /// finished. Used by one thread.
-final class NumberMail {
+public final class NumberMail {
     private static final int ROUND_NUMBERS = Thresholds.of(1 << 18, 96);
 
     /// Takes the numbers of one worker in one round.
@@ -31,10 +31,14 @@ final class NumberMail {
     private final int[] sizes;
 
     NumberMail(Links links, Assignment assignment, Receiver receiver) {
+        this(links, assignment, ROUND_NUMBERS / assignment.workers() / 6 * 6, receiver);
+    }
+
+    private NumberMail(Links links, Assignment assignment, int capacity, Receiver receiver) {
         this.links = links;
         this.self = assignment.worker();
         this.receiver = receiver;
-        this.capacity = ROUND_NUMBERS / assignment.workers() / 6 * 6;
+        this.capacity = capacity;
         this.out = new long[assignment.workers()][capacity];
         this.in = new long[assignment.workers()][];
         Arrays.setAll(in, worker -> worker == self ? out[self] : new long[capacity]);
@@ -90,9 +94,10 @@ final class NumberMail {
     }
 
     /// Gives each worker a few numbers of all.
-    static List<long[]> gather(Links links, Assignment assignment, long... own) throws IOException {
+    public static List<long[]> gather(Links links, Assignment assignment, long... own) throws IOException {
         List<long[]> all = new ArrayList<>();
-        NumberMail mail = new NumberMail(links, assignment, (numbers, count) -> all.add(Arrays.copyOf(numbers, count)));
+        NumberMail mail = new NumberMail(
+                links, assignment, own.length + 1, (numbers, count) -> all.add(Arrays.copyOf(numbers, count)));
         for (int worker = 0; worker < assignment.workers(); worker++) {
             for (long each : own) {
                 mail.add(worker, each);

@@ -23,24 +23,7 @@ public final class SameGraph {
                 && EdgeReader.ofFiles(source).isEmpty()) {
             return;
         }
-        List<SourceFingerprint> all;
-        try {
-            all =
-                    NumberMail.gather(
-                                    links,
-                                    assignment,
-                                    own.vertices(),
-                                    own.ids(),
-                                    own.edges(),
-                                    own.ends(),
-                                    own.weights())
-                            .stream()
-                            .map(each -> new SourceFingerprint(each[0], each[1], each[2], each[3], each[4]))
-                            .toList();
-        } catch (IOException e) {
-            throw Failures.unreadable(
-                    GraphException.Kind.SOURCE, "the workers cannot compare " + Descriptions.of(source), e);
-        }
+        List<SourceFingerprint> all = gather(source, own, links, assignment);
         SourceFingerprint first = all.getFirst();
         for (int worker = 1; worker < all.size(); worker++) {
             SourceFingerprint other = all.get(worker);
@@ -54,6 +37,29 @@ public final class SameGraph {
                                         : "they have " + first.edges() + " and " + other.edges() + " edges")
                                 + "; give each node the same files");
             }
+        }
+    }
+
+    /// Checks that a source has not changed between the scans of the workers of one process. Needs all workers.
+    public static void requireInProcess(GraphSource source, Topology own, Needs needs, Links links) {
+        if (own.assignment().workers() > 1
+                && !gather(source, own.fingerprint(), links, own.assignment()).stream()
+                        .allMatch(other -> other.hasEdgesOf(own.fingerprint(), needs))) {
+            throw EdgeTable.changed();
+        }
+    }
+
+    private static List<SourceFingerprint> gather(
+            GraphSource source, SourceFingerprint own, Links links, Assignment assignment) {
+        try {
+            return NumberMail.gather(
+                            links, assignment, own.vertices(), own.ids(), own.edges(), own.ends(), own.weights())
+                    .stream()
+                    .map(each -> new SourceFingerprint(each[0], each[1], each[2], each[3], each[4]))
+                    .toList();
+        } catch (IOException e) {
+            throw Failures.unreadable(
+                    GraphException.Kind.SOURCE, "the workers cannot compare " + Descriptions.of(source), e);
         }
     }
 }

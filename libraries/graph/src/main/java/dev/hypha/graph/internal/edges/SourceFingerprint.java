@@ -61,6 +61,11 @@ public record SourceFingerprint(long vertices, long ids, long edges, long ends, 
         }
     }
 
+    /// Whether a program would find the same edges in both. Weights count only if its arithmetic rests on them.
+    boolean hasEdgesOf(SourceFingerprint other, Needs needs) {
+        return edges == other.edges && ends == other.ends && (weights == other.weights || !needs.weights());
+    }
+
     /// Describes the difference from an earlier fingerprint.
     ///
     /// @return the description; empty if nothing has changed
@@ -91,6 +96,9 @@ public record SourceFingerprint(long vertices, long ids, long edges, long ends, 
 
         Recorder(GraphSource source) {
             this.source = source;
+            if (source instanceof InterruptibleSource(GraphCopy copy)) {
+                ids = copy.hashOfTexts(); // other texts may have the same numbers
+            }
         }
 
         SourceFingerprint fingerprint() {

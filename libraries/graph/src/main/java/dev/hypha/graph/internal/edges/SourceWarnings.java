@@ -1,6 +1,7 @@
 package dev.hypha.graph.internal.edges;
 
 import dev.hypha.graph.GraphSource;
+import dev.hypha.graph.internal.Warnings;
 import dev.hypha.spi.internal.ObjectCopies;
 import dev.hypha.text.TextException;
 import java.io.IOException;
@@ -11,9 +12,6 @@ import java.util.Optional;
 /// Finds what a job leaves out of its files. Each worker scans them several times, so the warnings do not come from
 /// these scans, but from one look at the first rows.
 public final class SourceWarnings {
-    /// The code with which each warning begins.
-    public static final String CODE = "HYP-GRAPH-010";
-
     private SourceWarnings() {}
 
     /// Looks at the files of a source, as far as this machine has them. Errors are left to the workers.
@@ -26,7 +24,7 @@ public final class SourceWarnings {
             GraphSource listed = files.isPresent() ? EdgeParts.of(files.get().source()) : source;
             return listed instanceof EdgeParts parts
                     ? parts.warnings().stream()
-                            .map(warning -> CODE + " " + warning)
+                            .map(warning -> Warnings.SOURCE + " " + warning)
                             .toList()
                     : List.of();
         } catch (IOException | TextException e) {

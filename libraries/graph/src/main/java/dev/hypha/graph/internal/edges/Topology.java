@@ -23,6 +23,7 @@ public final class Topology {
     private final @Nullable Rows neighbours;
     private final boolean tagged;
     private final long edges;
+    private final boolean hasRepeatedEdges;
 
     Topology(
             Assignment assignment,
@@ -34,7 +35,8 @@ public final class Topology {
             @Nullable Rows collected,
             @Nullable Rows pushed,
             @Nullable Rows neighbours,
-            boolean tagged) {
+            boolean tagged,
+            long scannedEdges) {
         this.assignment = assignment;
         this.division = division;
         this.fingerprint = fingerprint;
@@ -51,6 +53,7 @@ public final class Topology {
             sum += degree;
         }
         this.edges = sum;
+        this.hasRepeatedEdges = scannedEdges > sum;
     }
 
     public Assignment assignment() {
@@ -177,6 +180,11 @@ public final class Topology {
     /// The number of edges that leave this worker's vertices.
     public long edges() {
         return edges;
+    }
+
+    /// Whether one of the edges that leave this worker's vertices was scanned twice; known if it has [#neighbours].
+    public boolean hasRepeatedEdges() {
+        return hasRepeatedEdges;
     }
 
     /// The size of the arrays, in bytes.

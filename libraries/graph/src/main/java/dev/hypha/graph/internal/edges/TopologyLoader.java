@@ -111,8 +111,12 @@ public final class TopologyLoader {
         }
         int[] starts = new int[assignment.partitions() + 1];
         long[] ids = sort(counter.found, starts);
-        Filler filler = new Filler(counter, starts, LongIndex.of(ids));
+        SourceFingerprint.Recorder again = new SourceFingerprint.Recorder(source);
+        Filler filler = new Filler(exchange.isPresent() ? source : again, counter, starts, LongIndex.of(ids));
         filler.scan();
+        if (!again.fingerprint().hasEdgesOf(recorder.fingerprint(), needs)) {
+            throw EdgeTable.changed();
+        }
         return filler.finish(
                 ids, exchange.map(it -> it.fingerprint(recorder.fingerprint())).orElseGet(recorder::fingerprint));
     }
@@ -211,8 +215,8 @@ public final class TopologyLoader {
 
         private final LongIndex endsForDegrees = new LongIndex(16);
 
-        Filler(Counter counter, int[] starts, LongIndex vertices) throws IOException {
-            super(source, assignment, needs, division, hasOnlyIncoming);
+        Filler(GraphSource scanned, Counter counter, int[] starts, LongIndex vertices) throws IOException {
+            super(scanned, assignment, needs, division, hasOnlyIncoming);
             this.starts = starts;
             this.vertices = vertices;
             int[] numbers = new int[vertices.size()];
@@ -285,6 +289,7 @@ public final class TopologyLoader {
             if (needs.pushes() && both) {
                 pushes = incoming;
             }
+            long scanned = Arrays.stream(outDegrees).asLongStream().sum();
             int[] distinct = forDegrees == null ? outDegrees : forDegrees.distinctDegrees();
             if (leads != null) {
                 countOutDegrees(leads, distinct);
@@ -299,7 +304,7 @@ public final class TopologyLoader {
                                                 .toArray());
             }
             return new Topology(
-                    assignment, division, fingerprint, starts, ids, distinct, incoming, pushes, leads, tagged);
+                    assignment, division, fingerprint, starts, ids, distinct, incoming, pushes, leads, tagged, scanned);
         }
 
         /// Counts how often each vertex is an entry.

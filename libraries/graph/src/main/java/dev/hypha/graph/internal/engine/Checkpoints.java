@@ -8,6 +8,7 @@ import dev.hypha.checkpoint.Piece;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.StoredPiece;
+import dev.hypha.graph.internal.Warnings;
 import dev.hypha.jobs.internal.Threads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,12 +44,17 @@ public final class Checkpoints implements AutoCloseable {
     /// The version of the layout of vertices in pieces; other layouts cannot be read.
     private static final String LAYOUT_NOW = "2";
 
+    private static final String UNSHARED = Warnings.CHECKPOINTS + " the job goes on without checkpoints, because its"
+            + " driver does not find what the workers store; set checkpoint.path to a folder that all nodes have"
+            + " mounted, or choose another store";
+
     private static final int RETAINED = 2;
 
     private final InstantSource clock = InstantSource.system();
     private final CheckpointCatalog catalog;
     private final CheckpointCoordinator coordinator;
     private final int partitions;
+    private final Resumption resumption;
     private final Consumer<DriverEvent> events;
     private final Consumer<String> warnings;
     private final BlockingQueue<Runnable> work = new LinkedBlockingQueue<>();
@@ -57,6 +63,7 @@ public final class Checkpoints implements AutoCloseable {
     private final Thread thread;
 
     private volatile boolean closed;
+    private volatile boolean looksForPieces;
 
     /// The identity of the program, if checkpoints are to be matched to it.
     private Optional<String> program = Optional.empty();
@@ -68,10 +75,16 @@ public final class Checkpoints implements AutoCloseable {
     /// @param partitions the number of pieces of each checkpoint
     /// @param events receives the answers
     /// @param warnings receives a line for each checkpoint that could not be made
-    Checkpoints(CheckpointCatalog catalog, int partitions, Consumer<DriverEvent> events, Consumer<String> warnings) {
+    Checkpoints(
+            CheckpointCatalog catalog,
+            int partitions,
+            Resumption resumption,
+            Consumer<DriverEvent> events,
+            Consumer<String> warnings) {
         this.catalog = catalog;
         this.coordinator = new CheckpointCoordinator(catalog, RETAINED, clock);
         this.partitions = partitions;
+        this.resumption = resumption;
         this.events = events;
         this.warnings = warnings;
         this.thread = Thread.ofPlatform().daemon().name("graph-commits").start(this::work);
@@ -80,6 +93,11 @@ public final class Checkpoints implements AutoCloseable {
     /// Accepts only checkpoints of one program, and those of older releases, which do not name their program.
     void requireProgram(Optional<String> named) {
         program = named;
+    }
+
+    /// Commits only checkpoints whose pieces this process finds.
+    void lookForPieces() {
+        looksForPieces = true;
     }
 
     private void work() {
@@ -134,6 +152,7 @@ public final class Checkpoints implements AutoCloseable {
                 Integer.toString(partitions),
                 LAYOUT,
                 LAYOUT_NOW));
+        properties.putAll(resumption.properties());
         program.ifPresent(named -> properties.put(PROGRAM, named));
         round = coordinator.begin(barrier.superstep(), all, properties);
     }
@@ -150,7 +169,13 @@ public final class Checkpoints implements AutoCloseable {
 
     private DriverEvent committed(int execution, CheckpointCoordinator.Round open, List<StoredPiece> pieces) {
         try {
-            pieces.forEach(piece -> open.acknowledge(Pieces.of(piece)));
+            List<Piece> stored = pieces.stream().map(Pieces::of).toList();
+            if (looksForPieces && !catalog.has(open.number(), stored)) {
+                warnings.accept(UNSHARED);
+                open.rollBack();
+                return new DriverEvent.NotCommitted(execution, open.number(), UNSHARED);
+            }
+            stored.forEach(open::acknowledge);
             return new DriverEvent.Committed(execution, open.number(), clock.instant());
         } catch (RuntimeException e) {
             warnings.accept("the job goes on without checkpoint " + open.number() + ": " + e.getMessage());
@@ -176,7 +201,8 @@ public final class Checkpoints implements AutoCloseable {
 
     /// Finds the last complete checkpoint.
     Optional<DriverEvent.Latest> latest() throws InterruptedException {
-        FutureTask<Optional<DriverEvent.Latest>> found = new FutureTask<>(() -> catalog.restoreLatest(this::latest));
+        FutureTask<Optional<DriverEvent.Latest>> found = new FutureTask<>(
+                () -> catalog.restoreLatest(this::latestIfUsable).flatMap(usable -> usable));
         work.add(found);
         try {
             return found.get();
@@ -189,14 +215,21 @@ public final class Checkpoints implements AutoCloseable {
         }
     }
 
-    /// Reads every piece to the end: if damage were found later, it would end the job instead of excluding this
-    /// checkpoint.
-    private DriverEvent.Latest latest(Manifest manifest) {
+    private Optional<DriverEvent.Latest> latestIfUsable(Manifest manifest) {
         check(manifest, PARTITIONS, Integer.toString(partitions), "or the number of partitions that it had");
         check(manifest, LAYOUT, LAYOUT_NOW, "or run it by the release that made the checkpoint");
         if (program.isPresent() && manifest.properties().containsKey(PROGRAM)) {
             check(manifest, PROGRAM, program.get(), "or delete its checkpoints");
         }
+        Optional<String> objection = resumption.objectionTo(manifest);
+        objection.ifPresent(why -> warnings.accept(Warnings.CHECKPOINTS + " the job starts from the beginning, and not"
+                + " from the checkpoint " + catalog.scope() + "#" + manifest.number() + ": " + why));
+        return objection.isPresent() ? Optional.empty() : Optional.of(latest(manifest));
+    }
+
+    /// Reads every piece to the end: if damage were found later, it would end the job instead of excluding this
+    /// checkpoint.
+    private DriverEvent.Latest latest(Manifest manifest) {
         for (Piece piece : manifest.pieces()) {
             try (InputStream in = catalog.read(manifest.number(), piece)) {
                 in.transferTo(OutputStream.nullOutputStream());

@@ -10,6 +10,7 @@ import dev.hypha.graph.JobResult;
 import dev.hypha.graph.PartitionSums;
 import dev.hypha.graph.Report;
 import dev.hypha.graph.StoredPiece;
+import dev.hypha.graph.internal.Warnings;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.shards.StepScope;
 import java.time.Instant;
@@ -80,6 +81,15 @@ public final class Driver {
 
     private Barrier initialBarrier() {
         return Barrier.initial(StepScope.identities(program.aggregators()));
+    }
+
+    GraphProgram program() {
+        return program;
+    }
+
+    /// The number of the last superstep that may run.
+    int superstepsMax() {
+        return supersteps;
     }
 
     /// The initial effects.
@@ -200,6 +210,10 @@ public final class Driver {
     }
 
     private List<DriverEffect> reported(int worker, Report report) {
+        Optional<String> warning = WorkerWarning.in(report);
+        if (warning.isPresent()) {
+            return List.of(new DriverEffect.Warn(warning.get()));
+        }
         return switch (report) {
             case Report.Broken(String message) -> end(Phase.FAILED, message);
             case Report.Saved(long checkpoint, List<StoredPiece> pieces) -> saved(worker, checkpoint, pieces, "");
@@ -258,7 +272,7 @@ public final class Driver {
         }
         List<DriverEffect> effects = new ArrayList<>(List.of(new DriverEffect.Abandon(checkpoint, round.failure())));
         effects.addAll(settled());
-        return effects;
+        return List.copyOf(effects);
     }
 
     /// Called when no checkpoint is being made any more: the next one may be prepared.
@@ -309,18 +323,30 @@ public final class Driver {
                     GraphException.Kind.SPECIFICATION.code() + " "
                             + program.faultIfSilent().get());
         }
-        if (!cancelWanted && isFinished()) {
-            phase = Phase.FINISH;
-            return sendToAll(new Command.Write());
+        if (cancelWanted) {
+            return atBarrier();
         }
-        return atBarrier();
+        boolean isFinished = active == 0
+                || (ended > 0 && ended < program.superstepsMax() && program.endsAfter(ended, barrier.aggregated()));
+        if (!isFinished && ended < supersteps) {
+            return atBarrier();
+        }
+        phase = Phase.FINISH;
+        List<DriverEffect> effects = new ArrayList<>();
+        if (!isFinished) {
+            cutOff().ifPresent(why -> effects.add(new DriverEffect.Warn(Warnings.OTHER_WORK + " " + why)));
+        }
+        effects.addAll(sendToAll(new Command.Write()));
+        return effects;
     }
 
-    private boolean isFinished() {
-        long ended = barrier.superstep();
-        return barrier.active() == 0
-                || ended >= supersteps
-                || (ended > 0 && program.endsAfter(ended, barrier.aggregated()));
+    /// What is wrong with the result of a job that has reached its last superstep.
+    private Optional<String> cutOff() {
+        return supersteps == program.superstepsMax()
+                ? program.warningAtLastSuperstep(barrier.aggregated())
+                : Optional.of("the job has reached its limit of " + supersteps + " supersteps while vertices were still"
+                        + " active, so the results may not be final; raise or remove execution.supersteps, or"
+                        + " superstepsMax of a GraphJob");
     }
 
     /// Between two supersteps: carries out the requests that have arrived meanwhile.

@@ -25,6 +25,9 @@ public sealed interface DriverEffect {
     /// Write a line to the job's log.
     record Note(String line) implements DriverEffect {}
 
+    /// Write a warning to the job's log, unless it is there already.
+    record Warn(String warning) implements DriverEffect {}
+
     /// Abandon a checkpoint; the job continues without it.
     record Abandon(long checkpoint, String reason) implements DriverEffect {}
 

@@ -10,12 +10,15 @@ import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.JobResult;
 import dev.hypha.graph.StoredPiece;
 import dev.hypha.graph.internal.Failures;
+import dev.hypha.graph.internal.Warnings;
 import dev.hypha.jobs.internal.StorePatience;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,7 @@ public final class DriverLoop {
     private final JobListener listener;
     private final BlockingQueue<DriverEvent> events = new LinkedBlockingQueue<>();
     private final Queue<DriverEffect> effects = new ArrayDeque<>();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private String reason = "";
     private StorePatience patience = StorePatience.OF_DRIVERS;
     private BiPredicate<JobProgress, DriverEffect> deaths = (progress, effect) -> false;
@@ -49,7 +53,12 @@ public final class DriverLoop {
         this.driver = driver;
         this.pool = pool;
         this.listener = listener;
-        this.checkpoints = catalog.map(it -> new Checkpoints(it, partitions, events::add, this::warn))
+        this.checkpoints = catalog.map(it -> new Checkpoints(
+                        it,
+                        partitions,
+                        new Resumption(driver.program(), driver.superstepsMax()),
+                        events::add,
+                        this::warnOnce))
                 .orElse(null);
     }
 
@@ -65,6 +74,14 @@ public final class DriverLoop {
     public DriverLoop requiringProgram(GraphProgram program) {
         if (checkpoints != null) {
             checkpoints.requireProgram(ProgramIdentity.of(program));
+        }
+        return this;
+    }
+
+    /// Says that workers open the store themselves, and so may not share it with the driver.
+    public DriverLoop onCluster() {
+        if (checkpoints != null) {
+            checkpoints.lookForPieces();
         }
         return this;
     }
@@ -163,6 +180,7 @@ public final class DriverLoop {
                 checkpoints().rollBack();
             }
             case DriverEffect.Note(String line) -> listener.note(line);
+            case DriverEffect.Warn(String warning) -> warnOnce(warning);
             case DriverEffect.End(var _, String why) -> reason = why;
         }
     }
@@ -188,6 +206,13 @@ public final class DriverLoop {
         if (checkpoints != null) {
             checkpoints.rollBack();
             checkpoints.awaitDone();
+        }
+    }
+
+    /// Each worker and each execution repeats the warnings that have a code of their own.
+    private void warnOnce(String line) {
+        if (Warnings.in(line).isEmpty() || warned.add(line)) {
+            warn(line);
         }
     }
 

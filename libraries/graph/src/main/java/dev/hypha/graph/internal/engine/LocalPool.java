@@ -106,7 +106,7 @@ public final class LocalPool implements WorkerPool {
             setDaemon(true);
             this.execution = execution;
             this.number = assignment.worker();
-            Worker.Run run = new Worker.Run(id, id + "/" + execution);
+            Worker.Run run = new Worker.Run(id, id + "/" + execution, false);
             this.worker = new Worker(job, run, assignment, links, catalog, this::stored);
             this.links = links;
             this.events = events;

@@ -8,7 +8,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Names a program in its checkpoints, so that no other program continues from them.
+/// Names the program of a [dev.hypha.graph.GraphJob] in its checkpoints, so that a job with another one is refused.
 final class ProgramIdentity {
     private static final String ALGORITHMS = "dev.hypha.graph.algorithms.";
 
@@ -16,8 +16,7 @@ final class ProgramIdentity {
 
     /// The identity of a program, by which a checkpoint is matched to it; empty if its class has no permanent
     /// name. A relaxation is identified by its class and parameters, because its result depends on nothing else.
-    /// Other programs are identified by their class alone: they may continue with other parameters, such as more
-    /// iterations.
+    /// Other programs are identified by their class alone; [Resumption] compares their parameters.
     static Optional<String> of(GraphProgram program) {
         Class<?> type = program.getClass();
         if (type.isAnonymousClass() || type.isHidden()) {

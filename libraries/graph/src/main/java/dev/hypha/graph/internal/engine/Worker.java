@@ -6,6 +6,7 @@ import dev.hypha.checkpoint.CheckpointCatalog;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.graph.ColumnReader;
 import dev.hypha.graph.Command;
+import dev.hypha.graph.FileSink;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.GraphProgram;
@@ -13,24 +14,27 @@ import dev.hypha.graph.GraphSink;
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.Report;
 import dev.hypha.graph.StoredPiece;
+import dev.hypha.graph.VertexIds;
 import dev.hypha.graph.internal.Descriptions;
 import dev.hypha.graph.internal.Links;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.EdgeSpace;
-import dev.hypha.graph.internal.edges.Interruption;
+import dev.hypha.graph.internal.edges.GraphCopy;
 import dev.hypha.graph.internal.edges.Needs;
 import dev.hypha.graph.internal.edges.SourceFingerprint;
 import dev.hypha.graph.internal.edges.Topology;
+import dev.hypha.graph.internal.edges.UnreadIds;
 import dev.hypha.graph.internal.shards.Shard;
-import dev.hypha.graph.internal.shards.StepScope;
 import dev.hypha.jobs.internal.StorePatience;
 import dev.hypha.spi.internal.ObjectStoreException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,28 +52,36 @@ public final class Worker implements AutoCloseable {
     private final Consumer<Report> reports;
     private @Nullable SnapshotWriter writer;
     private @Nullable Shard shard;
+    private @Nullable GraphCopy copy;
+    private @Nullable ResultOutput output;
     private EdgeSpace space = EdgeSpace.MEMORY;
     private long vertexCount;
 
     /// The parts that all workers of a job share.
     ///
     /// @param source the graph
-    /// @param program the program that vertices run
+    /// @param programs creates the program that vertices run
     /// @param sink the destination of the results
     /// @param topologies loads a part of the graph
     /// @param spaces opens the place where edges are kept
-    public record Job(GraphSource source, GraphProgram program, GraphSink sink, Topologies topologies, Spaces spaces) {}
+    public record Job(
+            GraphSource source,
+            Function<VertexIds, GraphProgram> programs,
+            GraphSink sink,
+            Topologies topologies,
+            Spaces spaces) {}
 
     /// One execution of a job.
     ///
     /// @param job a unique name of the job
     /// @param name a unique name of the execution
-    public record Run(String job, String name) {}
+    /// @param hasOlderWorkers whether some workers know no exchanges but those of loading and of supersteps
+    public record Run(String job, String name, boolean hasOlderWorkers) {}
 
     /// Loads the parts of a graph for workers.
     @FunctionalInterface
     public interface Topologies {
-        Topology load(Assignment assignment, Needs needs, EdgeSpace space, Links links);
+        Topology load(GraphSource source, Assignment assignment, Needs needs, EdgeSpace space, Links links);
     }
 
     /// Opens the place for a worker's edges.
@@ -155,18 +167,41 @@ public final class Worker implements AutoCloseable {
                 });
     }
 
-    private Report load() throws IOException {
-        Needs needs = Needs.of(job.program());
-        if (needs.weights() && !job.source().weighted()) {
+    private Report load() throws IOException, InterruptedException {
+        GraphSource source = job.source();
+        GraphProgram program = job.programs().apply(UnreadIds.of(source));
+        if (Needs.requiresWeights(program) && !source.weighted()) {
             throw new GraphException(
                     Kind.SPECIFICATION,
-                    Descriptions.of(job.program()) + " needs the weights of edges, and " + Descriptions.of(job.source())
+                    Descriptions.of(program) + " needs the weights of edges, and " + Descriptions.of(source)
                             + " has none; say that it has (graph.weighted), if its edges do");
         }
+        SinkCheck.requireFit(job.sink(), source);
+        if (job.sink() instanceof FileSink folder) {
+            SinkCheck.requireFolder(folder, run, assignment, links);
+        }
+        if (source.needsCopy()) {
+            copy = GraphCopy.ofFirstWorker(source, links, assignment);
+            copy.notes().forEach(this::warn);
+            source = copy;
+        }
+        VertexIds ids = VertexIds.NUMBERS;
+        if (source instanceof GraphCopy numbered && numbered.hasTextIds()) {
+            ids = numbered.ids();
+            program = job.programs().apply(ids);
+        }
         space = job.spaces().open(assignment.worker());
-        Topology topology = job.topologies().load(assignment, needs, space, links);
-        shard = Shard.of(topology, job.program());
+        Topology topology = job.topologies().load(source, assignment, Needs.of(program), space, links);
+        if (copy != null) {
+            copy.dropEdges();
+        }
+        shard = Shard.of(topology, program);
+        output = new ResultOutput(job.sink(), program, ids);
         return new Report.Loaded(topology.vertices(), topology.edges(), topology.bytes());
+    }
+
+    private void warn(String warning) {
+        reports.accept(WorkerWarning.of(warning));
     }
 
     /// Stops storing checkpoints, and frees the space on the disk.
@@ -174,6 +209,9 @@ public final class Worker implements AutoCloseable {
     public void close() {
         if (writer != null) {
             writer.close();
+        }
+        if (copy != null) {
+            copy.close();
         }
         try {
             space.close();
@@ -196,19 +234,23 @@ public final class Worker implements AutoCloseable {
 
     private Report begin(long vertices) throws IOException, InterruptedException {
         exchangeMirrorIds(vertices);
-        shard().step.begin(0, vertexCount, StepScope.identities(job.program().aggregators()));
+        shard().step.beginFirst(vertexCount);
         return stepped(0, shard().initialize());
     }
 
     private Report step(long superstep, List<Double> aggregated) throws IOException, InterruptedException {
         Shard mine = shard();
         mine.step.begin(superstep, vertexCount, aggregated);
+        if (!run.hasOlderWorkers()) {
+            mine.exchangeAhead(links);
+        }
         mine.prepare();
         links.exchange(mine::send, mine::receive);
         return stepped(superstep, mine.compute());
     }
 
     private Report stepped(long superstep, long active) {
+        shard().takeWarnings().forEach(this::warn);
         return new Report.Stepped(
                 superstep,
                 active,
@@ -231,7 +273,7 @@ public final class Worker implements AutoCloseable {
 
     private Report restore(Command.Restore restore) throws IOException, InterruptedException {
         exchangeMirrorIds(restore.vertexCount());
-        shard().step.begin(0, vertexCount, StepScope.identities(job.program().aggregators()));
+        shard().step.beginFirst(vertexCount);
         for (StoredPiece stored : restore.pieces()) {
             StorePatience.OF_WORKERS.get(() -> restore(restore.checkpoint(), stored));
         }
@@ -305,16 +347,7 @@ public final class Worker implements AutoCloseable {
     }
 
     private Report write() throws IOException {
-        for (int partition : assignment.mine()) {
-            Interruption.check();
-            GraphSink.Part part = new GraphSink.Part(run.job(), run.name(), partition, assignment.partitions());
-            try (GraphSink.Writer out = job.sink().open(part)) {
-                shard().emit(partition, out);
-                out.complete();
-            } catch (IOException e) {
-                throw new GraphException(Kind.SINK, "partition " + partition + " cannot be written", e);
-            }
-        }
+        Objects.requireNonNull(output, "nothing is loaded yet").write(shard(), run, links);
         return new Report.Written();
     }
 }

@@ -24,6 +24,10 @@ final class AddressedMessages<M> {
         messages.add(message);
     }
 
+    void replace(int i, M message) {
+        messages.set(i, message);
+    }
+
     int size() {
         return messages.size();
     }

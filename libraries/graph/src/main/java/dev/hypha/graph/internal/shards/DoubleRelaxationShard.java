@@ -5,7 +5,9 @@ import static dev.hypha.graph.internal.EngineAccess.access;
 import dev.hypha.graph.ColumnReader;
 import dev.hypha.graph.ColumnWriter;
 import dev.hypha.graph.DoubleRelaxation;
+import dev.hypha.graph.GraphException;
 import dev.hypha.graph.GraphSink;
+import dev.hypha.graph.internal.NegativeCycles;
 import dev.hypha.graph.internal.edges.Topology;
 import dev.hypha.graph.spi.RowBlock;
 import java.io.IOException;
@@ -13,6 +15,8 @@ import java.util.Arrays;
 
 /// Runs a [DoubleRelaxation]: vertices whose value was lowered push it along weighted edges.
 public final class DoubleRelaxationShard extends RelaxationShard {
+    private static final int SUSPICIOUS_SUPERSTEPS = 1000;
+
     private final DoubleRelaxation program;
     private final double[] values;
 
@@ -40,6 +44,13 @@ public final class DoubleRelaxationShard extends RelaxationShard {
                 push(vertex, rows, doubles);
             }
         });
+        if (next.count() > 0) {
+            NegativeCycles.refuseIfCertain(step);
+            if (step.number() == SUSPICIOUS_SUPERSTEPS && values[next.vertex(0)] < 0) {
+                warn("distances are negative and still fall after " + SUSPICIOUS_SUPERSTEPS + " supersteps; if the"
+                        + " weights of a cycle have a negative sum, the job fails after two more for each vertex");
+            }
+        }
     }
 
     private void push(int vertex, RowBlock rows, float[] weights) {
@@ -51,6 +62,8 @@ public final class DoubleRelaxationShard extends RelaxationShard {
             if (offer < values[target]) {
                 values[target] = offer;
                 next.add(target);
+            } else if (Double.isNaN(weights[i])) {
+                throw weightIsNaN();
             }
         }
     }
@@ -64,6 +77,8 @@ public final class DoubleRelaxationShard extends RelaxationShard {
             if (offer < values[target]) {
                 values[target] = offer;
                 next.add(target);
+            } else if (Double.isNaN(weights[i])) {
+                throw weightIsNaN();
             }
         }
     }
@@ -99,5 +114,10 @@ public final class DoubleRelaxationShard extends RelaxationShard {
         for (int vertex = topology.start(partition); vertex < topology.end(partition); vertex++) {
             out.write(topology.id(vertex), values[vertex]);
         }
+    }
+
+    private static GraphException weightIsNaN() {
+        return new GraphException(
+                GraphException.Kind.SOURCE, "an edge has the weight NaN; give it a number, or leave it out");
     }
 }

@@ -18,10 +18,11 @@ import java.util.Arrays;
 /// Runs a [DoubleVertexProgram]: every vertex pulls the values of its neighbours from one column.
 ///
 /// The twin of [LongShard], for speed: common code would have to box each value, or call a method for it. Changes
-/// must be made in both.
+/// must be made in both, except for weights, which only this one has.
 final class DoubleShard extends Shard {
     private final DoubleVertexProgram program;
     private final Combiner combiner;
+    private final boolean isWeighted;
     private final Rows collected;
     private final double[] values;
     private final VertexColumn column;
@@ -43,6 +44,14 @@ final class DoubleShard extends Shard {
         this.column = new VertexColumn(collected, topology.assignment().workers());
         this.signals = new double[topology.size()];
         this.combined = new double[Math.min(topology.size(), RowOrder.WINDOW)];
+        this.isWeighted = program.needsEdgeWeights();
+        if (isWeighted) {
+            step.useOutWeights(OutWeights.of(topology));
+            if (topology.hasRepeatedEdges()) {
+                warn("some edges are repeated, and only the smallest weight of each counts; to add them up, read the"
+                        + " edges by a query with sum() and group by");
+            }
+        }
     }
 
     @Override
@@ -121,7 +130,7 @@ final class DoubleShard extends Shard {
             int first = offsets[row - base];
             int end = offsets[row + 1 - base];
             combined[vertex - from] = switch (combiner) {
-                case SUM -> sum(targets, first, end);
+                case SUM -> isWeighted ? weightedSum(block, first, end) : sum(targets, first, end);
                 case MIN -> min(targets, first, end);
                 case NONE -> reduce(vertex, targets, first, end);
             };
@@ -145,6 +154,16 @@ final class DoubleShard extends Shard {
             first += signals[targets[i]];
         }
         return (first + second) + (third + fourth);
+    }
+
+    private double weightedSum(RowBlock block, int from, int to) {
+        int[] targets = block.targets();
+        double sum = 0;
+        for (int i = from; i < to; i++) {
+            double weight = block.weight(i);
+            sum += weight == 0 ? 0 : weight * signals[targets[i]]; // a signal that was divided by 0 reaches nobody
+        }
+        return sum;
     }
 
     private double min(int[] targets, int from, int to) {

@@ -3,7 +3,7 @@ package dev.hypha.graph.internal.shards;
 import dev.hypha.graph.internal.edges.Rows;
 import java.util.Arrays;
 
-/// The vertices whose values were lowered: a list without duplicates.
+/// Some vertices, such as those whose values were lowered: a list without duplicates.
 final class Frontier {
     private final int[] vertices;
     private final long[] marks;

@@ -11,17 +11,20 @@ final class Inbox<M> {
     private final int[] first;
     private int[] next = new int[16];
     private final List<M> messages = new ArrayList<>();
+    private final Frontier receivers;
 
     Inbox(int vertices) {
         first = new int[vertices];
+        receivers = new Frontier(vertices);
         Arrays.fill(first, NONE);
     }
 
     void clear() {
-        if (!messages.isEmpty()) {
-            Arrays.fill(first, NONE);
-            messages.clear();
+        for (int i = 0; i < receivers.count(); i++) {
+            first[receivers.vertex(i)] = NONE;
         }
+        receivers.clear();
+        messages.clear();
     }
 
     void add(int vertex, M message) {
@@ -31,6 +34,7 @@ final class Inbox<M> {
         }
         next[entry] = first[vertex];
         first[vertex] = entry;
+        receivers.add(vertex);
         messages.add(message);
     }
 

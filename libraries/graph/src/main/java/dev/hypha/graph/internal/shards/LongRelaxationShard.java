@@ -6,6 +6,8 @@ import dev.hypha.graph.ColumnReader;
 import dev.hypha.graph.ColumnWriter;
 import dev.hypha.graph.GraphSink;
 import dev.hypha.graph.LongRelaxation;
+import dev.hypha.graph.algorithms.ConnectedComponents;
+import dev.hypha.graph.internal.Links;
 import dev.hypha.graph.internal.edges.Interruption;
 import dev.hypha.graph.internal.edges.Rows;
 import dev.hypha.graph.internal.edges.Topology;
@@ -26,6 +28,7 @@ public final class LongRelaxationShard extends RelaxationShard {
     private final long[] values;
 
     private @Nullable ComponentValues components;
+    private @Nullable LabelShortcuts shortcuts;
 
     /// The edges with a length along which values were offered so far.
     private long offered;
@@ -46,6 +49,16 @@ public final class LongRelaxationShard extends RelaxationShard {
     boolean initialize(int vertex) {
         values[vertex] = program.initial(step, vertex);
         return values[vertex] != LongRelaxation.UNREACHED;
+    }
+
+    @Override
+    public void exchangeAhead(Links links) throws IOException, InterruptedException {
+        if (program instanceof ConnectedComponents && step.number() > LabelShortcuts.PLAIN_SUPERSTEPS) {
+            if (shortcuts == null) {
+                shortcuts = new LabelShortcuts(this, values);
+            }
+            shortcuts.exchange(links, current);
+        }
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.hypha.graph.internal.shards;
 import dev.hypha.graph.spi.RowBlock;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
-import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Iterates over the messages of one vertex after the other; one object is reused for all vertices, to be iterated
@@ -27,6 +26,11 @@ public final class Messages<M> implements Iterator<M> {
     private long count;
     private final Once once = new Once();
 
+    /// Whether the program has seen the end of this vertex's messages.
+    private boolean hasEnded;
+
+    private boolean wasRepeated;
+
     @SuppressWarnings("unchecked") // an array of a type variable
     Messages(boolean tagged) {
         tagBits = tagged ? 1 : 0;
@@ -36,9 +40,16 @@ public final class Messages<M> implements Iterator<M> {
     void open(RowBlock collected, @Nullable M[] sent, Inbox<M> direct, int vertex) {
         senders = collected.targets();
         broadcasts = sent;
-        inbox = direct;
+        open(direct, vertex);
         end = collected.to(vertex);
         at = nextWithMessage(collected.from(vertex));
+    }
+
+    /// For a superstep without broadcasts.
+    void open(Inbox<M> direct, int vertex) {
+        inbox = direct;
+        at = 0;
+        end = 0;
         entry = direct.first(vertex);
         combined = null;
         count = 0;
@@ -55,11 +66,12 @@ public final class Messages<M> implements Iterator<M> {
     }
 
     /// Combines all messages into one.
-    void combine(BinaryOperator<M> combiner) {
+    void combine(MessageCombiner<M> combiner) {
         if (hasNext()) {
             M all = next();
+            all = hasNext() ? combiner.copyOf(all) : all;
             while (hasNext()) {
-                all = combiner.apply(all, next());
+                all = combiner.combine(all, combiner.copyOf(next()));
             }
             combined = all;
             count--;
@@ -68,12 +80,19 @@ public final class Messages<M> implements Iterator<M> {
 
     /// The messages, in the form that a program receives.
     Iterable<M> once() {
+        hasEnded = false;
         return once;
+    }
+
+    /// Whether the program has ever begun a second loop over messages, which is empty.
+    boolean wasRepeated() {
+        return wasRepeated;
     }
 
     private final class Once implements Iterable<M> {
         @Override
         public Iterator<M> iterator() {
+            wasRepeated |= hasEnded && count > 0;
             return Messages.this;
         }
     }
@@ -84,7 +103,11 @@ public final class Messages<M> implements Iterator<M> {
 
     @Override
     public boolean hasNext() {
-        return at < end || entry != Inbox.NONE || combined != null;
+        if (at < end || entry != Inbox.NONE || combined != null) {
+            return true;
+        }
+        hasEnded = true;
+        return false;
     }
 
     @Override

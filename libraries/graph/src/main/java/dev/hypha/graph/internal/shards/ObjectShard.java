@@ -13,7 +13,7 @@ import dev.hypha.graph.internal.edges.Topology;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.function.BinaryOperator;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a [VertexProgram]. A message to all neighbours is one reference in a column, which they read; messages to
@@ -21,10 +21,18 @@ import org.jspecify.annotations.Nullable;
 final class ObjectShard<V, M> extends Shard {
     private static final int END = -1;
 
+    // The flags of a vertex in a checkpoint.
+    private static final int HALTED = 1;
+    private static final int BROADCASTS = 2;
+    private static final int IS_NULL = 4;
+
+    /// Other types write null themselves, if they can.
+    private static final Set<ValueType<?>> WITHOUT_NULL = Set.of(ValueType.LONG, ValueType.DOUBLE, ValueType.LONGS);
+
     private final VertexProgram<V, M> program;
     private final ValueType<V> valueType;
     private final ValueType<M> messageType;
-    private final @Nullable BinaryOperator<M> combiner;
+    private final @Nullable MessageCombiner<M> combiner;
     private final Rows.Cursor collected;
     private final V[] values;
     private final BitSet halted = new BitSet();
@@ -38,6 +46,13 @@ final class ObjectShard<V, M> extends Shard {
     private AddressedMessages<M>[] posted;
     private AddressedMessages<M>[] written;
     private final AddressedMessages<M>[] arrived;
+    private @Nullable CombiningSender<M> sender;
+
+    // Without broadcasts, a superstep reads no rows, and takes time only for the vertices that are awake.
+    private volatile boolean hasPreviousBroadcasts;
+    private boolean hasBroadcasts;
+
+    private boolean hasReplacedBroadcast;
     private final Inbox<M> inbox;
     private final ActiveVertex<V, M> active;
     private long sent;
@@ -49,7 +64,9 @@ final class ObjectShard<V, M> extends Shard {
         this.program = program;
         this.valueType = program.valueType();
         this.messageType = program.messageType();
-        this.combiner = program.combiner().orElse(null);
+        this.combiner = program.combiner()
+                .map(it -> new MessageCombiner<>(it, messageType))
+                .orElse(null);
         this.collected = topology.collected().cursor();
         this.values = (V[]) new Object[topology.size()];
         this.previousBroadcasts = (M[]) new Object[topology.size()];
@@ -70,13 +87,25 @@ final class ObjectShard<V, M> extends Shard {
     }
 
     void sendToNeighbours(int vertex, M message) {
-        sent += broadcasts[vertex] == null ? 1 : 0;
+        if (broadcasts[vertex] == null) {
+            sent++;
+        } else {
+            hasReplacedBroadcast = true;
+        }
+        hasBroadcasts = true;
         broadcasts[vertex] = message;
     }
 
     void sendTo(int partition, long id, M message) {
         sent++;
-        written[partition].add(id, message);
+        if (combiner == null) {
+            written[partition].add(id, message);
+            return;
+        }
+        if (sender == null) {
+            sender = new CombiningSender<>(combiner, written[partition]);
+        }
+        sender.send(id, message);
     }
 
     void halt(int vertex) {
@@ -98,7 +127,11 @@ final class ObjectShard<V, M> extends Shard {
         @Nullable M[] latest = broadcasts;
         broadcasts = previousBroadcasts;
         previousBroadcasts = latest;
-        Arrays.fill(broadcasts, null);
+        if (hasPreviousBroadcasts) {
+            Arrays.fill(broadcasts, null);
+        }
+        hasPreviousBroadcasts = hasBroadcasts;
+        hasBroadcasts = false;
         AddressedMessages<M>[] mail = written;
         written = posted;
         posted = mail;
@@ -110,7 +143,7 @@ final class ObjectShard<V, M> extends Shard {
     @Override
     public void send(int worker, ColumnWriter out) throws IOException, InterruptedException {
         int[] exports = exports(worker);
-        for (int i = 0; i < exports.length; i++) {
+        for (int i = 0, count = hasPreviousBroadcasts ? exports.length : 0; i < count; i++) {
             M message = previousBroadcasts[exports[i]];
             if (message != null) {
                 out.writeInt(i);
@@ -134,7 +167,11 @@ final class ObjectShard<V, M> extends Shard {
     @Override
     public void receive(int worker, ColumnReader in) throws IOException, InterruptedException {
         int[] mirrors = mirrors(worker);
-        for (int i = in.readInt(); i != END; i = in.readInt()) {
+        int i = in.readInt();
+        if (i != END) {
+            hasPreviousBroadcasts = true;
+        }
+        for (; i != END; i = in.readInt()) {
             if (i < 0 || i >= mirrors.length) {
                 throw new IOException("a mirror from 0 to " + (mirrors.length - 1) + " is expected, was " + i);
             }
@@ -152,38 +189,68 @@ final class ObjectShard<V, M> extends Shard {
         sent = 0;
         messages = 0;
         long awake = 0;
+        boolean readsRows = hasPreviousBroadcasts;
         for (int partition : partitions()) {
             step.enter(partition);
             active.enter(partition);
-            for (int vertex = topology.start(partition); vertex < topology.end(partition); vertex++) {
-                awake += compute(vertex) ? 1 : 0;
+            int end = topology.end(partition);
+            for (int at = next(topology.start(partition), readsRows); at < end; at = next(at + 1, readsRows)) {
+                awake += compute(at, readsRows) ? 1 : 0;
             }
+            sender = null;
         }
+        warnOfLostMessages();
         return awake + sent;
     }
 
-    private void sort() {
-        inbox.clear();
-        for (AddressedMessages<M> mail : posted) {
-            for (int i = 0; i < mail.size(); i++) {
-                if (topology.assignment().isMine(topology.partitionOf(mail.id(i)))) {
-                    inbox.add(here(mail.id(i)), mail.message(i));
-                }
-            }
+    private int next(int from, boolean includesHalted) {
+        return includesHalted ? from : halted.nextClearBit(from);
+    }
+
+    private void warnOfLostMessages() {
+        if (hasReplacedBroadcast) {
+            warn("a vertex has called sendToNeighbours more than once in a superstep, and its neighbours get only the"
+                    + " last message; to deliver all, use send for each neighbour");
         }
-        for (AddressedMessages<M> mail : arrived) {
-            for (int i = 0; i < mail.size(); i++) {
-                inbox.add(here(mail.id(i)), mail.message(i));
-            }
-            mail.clear();
+        if (active.messages().wasRepeated()) {
+            warn("a vertex has begun a second loop over its messages, which is empty, as they can be read only once;"
+                    + " copy them to a list first");
         }
     }
 
-    /// @return whether the vertex stays active
-    private boolean compute(int vertex) {
+    /// Fills the inbox in the order of the senders' partitions. Workers have consecutive ranges of those.
+    private void sort() {
+        inbox.clear();
+        for (int worker = 0; worker < arrived.length; worker++) {
+            if (worker == topology.assignment().worker()) {
+                for (AddressedMessages<M> mail : posted) {
+                    deliver(mail);
+                }
+            } else {
+                deliver(arrived[worker]);
+                arrived[worker].clear();
+            }
+        }
+    }
+
+    private void deliver(AddressedMessages<M> mail) {
+        for (int i = 0; i < mail.size(); i++) {
+            if (topology.assignment().isMine(topology.partitionOf(mail.id(i)))) {
+                int vertex = here(mail.id(i));
+                inbox.add(vertex, mail.message(i));
+                halted.clear(vertex);
+            }
+        }
+    }
+
+    private boolean compute(int vertex, boolean readsRows) {
         Interruption.check(); // each time, because a vertex with many messages may take long
         Messages<M> mine = active.messages();
-        mine.open(collected.at(vertex), previousBroadcasts, inbox, vertex);
+        if (readsRows) {
+            mine.open(collected.at(vertex), previousBroadcasts, inbox, vertex);
+        } else {
+            mine.open(inbox, vertex);
+        }
         if (halted.get(vertex)) {
             if (!mine.hasNext()) {
                 return false;
@@ -208,8 +275,12 @@ final class ObjectShard<V, M> extends Shard {
     public void save(int partition, ColumnWriter out) throws IOException, InterruptedException {
         for (int vertex = topology.start(partition); vertex < topology.end(partition); vertex++) {
             M message = broadcasts[vertex];
-            out.writeInt((halted.get(vertex) ? 1 : 0) | (message != null ? 2 : 0));
-            valueType.write(values[vertex], out);
+            boolean isNull = values[vertex] == null && WITHOUT_NULL.contains(valueType);
+            out.writeInt(
+                    (halted.get(vertex) ? HALTED : 0) | (message != null ? BROADCASTS : 0) | (isNull ? IS_NULL : 0));
+            if (!isNull) {
+                valueType.write(values[vertex], out);
+            }
             if (message != null) {
                 messageType.write(message, out);
             }
@@ -225,10 +296,13 @@ final class ObjectShard<V, M> extends Shard {
     @Override
     public void restore(int partition, ColumnReader in) throws IOException, InterruptedException {
         for (int vertex = topology.start(partition); vertex < topology.end(partition); vertex++) {
-            int flags = in.readCount(3);
-            halted.set(vertex, (flags & 1) != 0);
-            values[vertex] = valueType.read(in);
-            broadcasts[vertex] = (flags & 2) != 0 ? messageType.read(in) : null;
+            int flags = in.readCount(HALTED | BROADCASTS | IS_NULL);
+            halted.set(vertex, (flags & HALTED) != 0);
+            if ((flags & IS_NULL) == 0) {
+                values[vertex] = valueType.read(in);
+            }
+            broadcasts[vertex] = (flags & BROADCASTS) != 0 ? messageType.read(in) : null;
+            hasBroadcasts |= (flags & BROADCASTS) != 0;
         }
         written[partition].clear(); // remove the messages of a previous attempt, which the store has interrupted
         for (int count = in.readCount(Integer.MAX_VALUE); count > 0; count--) {

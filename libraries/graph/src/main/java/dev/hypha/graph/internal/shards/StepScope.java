@@ -6,6 +6,7 @@ import dev.hypha.graph.Superstep;
 import dev.hypha.graph.internal.edges.Topology;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The [Superstep] that programs receive on one worker.
 public final class StepScope implements Superstep {
@@ -14,6 +15,7 @@ public final class StepScope implements Superstep {
     private final double[][] sums;
     private double[] aggregated;
     private double[] current = {};
+    private double @Nullable [] outWeights;
     private long number;
     private long vertexCount;
 
@@ -30,6 +32,11 @@ public final class StepScope implements Superstep {
 
     private static double[] toArray(List<Double> values) {
         return values.stream().mapToDouble(Double::doubleValue).toArray();
+    }
+
+    /// Begins the step in which values are set or restored.
+    public void beginFirst(long vertices) {
+        begin(0, vertices, identities(aggregators));
     }
 
     public void begin(long superstep, long vertices, List<Double> fromBefore) {
@@ -79,6 +86,15 @@ public final class StepScope implements Superstep {
     @Override
     public int outDegree(int vertex) {
         return topology.outDegree(vertex);
+    }
+
+    void useOutWeights(double[] ofVertices) {
+        outWeights = ofVertices;
+    }
+
+    @Override
+    public double outWeight(int vertex) {
+        return outWeights == null ? topology.outDegree(vertex) : outWeights[vertex];
     }
 
     @Override

@@ -71,6 +71,7 @@ class DriverLoopTest {
         try (Checkpoints checkpoints = new Checkpoints(
                 catalog,
                 1,
+                new Resumption(new PageRank(0.85, 1), 1),
                 _ -> {
                     throw new IllegalStateException("nobody takes events");
                 },

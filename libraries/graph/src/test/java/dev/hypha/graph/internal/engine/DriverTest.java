@@ -113,6 +113,7 @@ class DriverTest {
                         making = Optional.empty();
                     }
                     case DriverEffect.Abandon(var _, var _) -> making = Optional.empty();
+                    case DriverEffect.Warn _ -> {}
                     case DriverEffect.Note(var _) -> notes++;
                     case DriverEffect.Halt() -> making = Optional.empty();
                     case DriverEffect.End(var _, var _) -> {}

@@ -262,11 +262,11 @@ class InterruptTest {
     }
 
     private Worker worker(GraphSource source, GraphSink sink) {
-        Worker.Topologies topologies = (assignment, needs, space, links) ->
+        Worker.Topologies topologies = (_, assignment, needs, space, links) ->
                 TopologyLoader.load(source, Partitioner.hash(), assignment, needs, space, Optional.of(links));
         return new Worker(
-                new Worker.Job(source, new ConnectedComponents(), sink, topologies, Worker.Spaces.MEMORY),
-                new Worker.Run("job", "job/0"),
+                new Worker.Job(source, _ -> new ConnectedComponents(), sink, topologies, Worker.Spaces.MEMORY),
+                new Worker.Run("job", "job/0", false),
                 new Assignment(1, 0, List.of(0)),
                 MemoryLinks.between(1).getFirst(),
                 Optional.empty(),
