@@ -9,6 +9,7 @@ import dev.hypha.console.internal.access.PolicyUser;
 import dev.hypha.console.internal.access.Reloaded;
 import dev.hypha.console.internal.access.Secrets;
 import dev.hypha.console.internal.access.Sites;
+import dev.hypha.console.internal.batches.BatchPart;
 import dev.hypha.console.internal.cluster.AllParts;
 import dev.hypha.console.internal.http.ConsoleHandler;
 import dev.hypha.console.spi.ConsolePart;
@@ -21,6 +22,7 @@ import dev.hypha.security.pem.Pem;
 import dev.hypha.security.pem.PemKeys;
 import dev.hypha.security.policy.Policy;
 import dev.hypha.security.tls.MutualTls;
+import dev.hypha.spi.internal.ConsoleAddress;
 import dev.hypha.spi.internal.Services;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,10 +60,12 @@ public final class ConsoleBuilder {
     private Optional<Supplier<ChangingKey.Pair>> key = Optional.empty();
     private Optional<String> proxyHeader = Optional.empty();
     private Set<InetAddress> proxies = Set.of();
+    private Supplier<List<ClusterRuntime>> callers = List::of;
     private boolean insecure;
 
     ConsoleBuilder(ClusterRuntime runtime) {
         this.runtime = runtime;
+        parts.addFirst((client, _) -> new BatchPart(client));
     }
 
     /// Sets where the console listens.
@@ -78,10 +82,7 @@ public final class ConsoleBuilder {
     /// @param url such as `https://tools.example.org/ops/hypha/`
     /// @return this
     public ConsoleBuilder url(URI url) {
-        if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
-            throw new IllegalArgumentException(
-                    "HYP-API-009 an address looks like https://tools.example.org/hypha/, was '" + url + "'");
-        }
+        ConsoleAddress.check(url);
         urls.add(url);
         return this;
     }
@@ -152,6 +153,16 @@ public final class ConsoleBuilder {
         return this;
     }
 
+    /// Names further runtimes of this JVM whose failed calls the console lists. A client cannot be asked over the
+    /// network, and only it knows that a call of its own is lost, or has had its last attempt.
+    ///
+    /// @param current returns them, also closed ones; called for each request, on any thread
+    /// @return this
+    public ConsoleBuilder callers(Supplier<List<ClusterRuntime>> current) {
+        callers = current;
+        return this;
+    }
+
     /// Adds a part to those on the class path.
     ///
     /// @param part creates it
@@ -171,7 +182,7 @@ public final class ConsoleBuilder {
         HttpServer server = bind();
         @Nullable AllParts all = null;
         try {
-            all = AllParts.open(runtime, parts);
+            all = AllParts.open(runtime, callers, parts);
             return new Console(server, new ConsoleHandler(new Sites(urls), users(), all.routes(), all.pages()), all);
         } catch (RuntimeException e) {
             server.stop(0);

@@ -155,7 +155,11 @@ class AccessTest {
                 assertEquals(403, client.raw(method + path, "Host: " + host, token), host);
             }
             for (String origin : List.of("https://other.example", "http://localhost:1", "null")) {
-                assertEquals(403, client.raw(method + path, "Host: localhost", "Origin: " + origin, token), origin);
+                boolean isFile = path.equals(" /") && List.of("GET", "HEAD").contains(method);
+                assertEquals(
+                        isFile ? 200 : 403,
+                        client.raw(method + path, "Host: localhost", "Origin: " + origin, token),
+                        origin);
             }
         }
         for (String path : List.of(" /api/v1/tasks", " /api/v1/openapi.json", " /api/v1/nothing")) {

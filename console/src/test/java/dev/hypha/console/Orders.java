@@ -1,5 +1,6 @@
 package dev.hypha.console;
 
+import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
@@ -123,5 +124,44 @@ final class Orders {
     @DistributedFunction(name = "report")
     static int report() throws InterruptedException {
         return TaskContext.current().runtime().spawn(OrdersCalls.salaries()).join();
+    }
+
+    /// Fails in its first attempts.
+    @DistributedFunction(name = "convert", idempotent = true)
+    static int convert(int failures) {
+        if (TaskContext.current().attempt() <= failures) {
+            throw new IllegalStateException("cannot read the file");
+        }
+        return failures;
+    }
+
+    /// Spawns the calls of [#files], and waits for them.
+    @DistributedFunction(name = "convertAll")
+    static void convertAll(String folder) throws InterruptedException {
+        for (Call<Integer> each : files(folder)) {
+            var _ = TaskContext.current().runtime().spawn(each).outcome();
+        }
+    }
+
+    /// One file always fails. Ten others fail once, and then succeed.
+    static List<Call<Integer>> files(String folder) {
+        return IntStream.rangeClosed(0, 10)
+                .mapToObj(i -> OrdersCalls.convert(i == 0 ? Integer.MAX_VALUE : 1)
+                        .named(folder + (i == 0 ? "/broken" : "/good-" + i))
+                        .retrying(new RetryPolicy(3, Duration.ZERO, Duration.ZERO)))
+                .toList();
+    }
+
+    @DistributedFunction(name = "hangOn")
+    static void hangOn(String node) throws InterruptedException {
+        Call<Void> frame = OrdersCalls.hang().named("frame").on(Placement.onNode(new NodeId(node)));
+        var _ = TaskContext.current().runtime().spawn(frame).outcome();
+    }
+
+    @DistributedFunction(name = "mail")
+    static void mail(boolean isServerDown) {
+        if (isServerDown) {
+            throw new IllegalStateException("the mail server is down");
+        }
     }
 }

@@ -24,6 +24,14 @@ public interface ApiRequest {
     /// @return its value, or its default if it is missing or blank
     <T> T get(QueryParameter<T> parameter);
 
+    /// A parameter of the query with the whitespace at its ends, which [#get] strips. Ids that users choose need this.
+    ///
+    /// @param name the name of a parameter that the route declares
+    /// @return its decoded value; empty if it is missing or has no characters
+    default Optional<String> exactQuery(String name) {
+        return Optional.of(get(QueryParameter.text(name, ""))).filter(value -> !value.isEmpty());
+    }
+
     /// The body, read as JSON.
     ///
     /// @param <T> its type

@@ -1,7 +1,8 @@
 // The frame around all screens: signing in, navigation, keys and colours.
 import { render } from "preact";
-import { html, useApi, useEffect, useErrorBoundary, useState, go, Empty, Form, Loaded, Notice } from "hypha";
-import { live, token } from "./kit/api.js";
+import { html, useApi, useEffect, useErrorBoundary, useState, go, duration, Empty, Form, Loaded, Notice } from "hypha";
+import { live, token, useLateness } from "./kit/api.js";
+import { OrderNotice } from "./kit/orders.js";
 import Now from "./screens/now.js";
 import Tasks from "./screens/tasks.js";
 import Nodes from "./screens/nodes.js";
@@ -14,13 +15,17 @@ const FIRST = [
 const GROUPS = { work: "Work", cluster: "Cluster", data: "Data" };
 const THEME = "hypha-theme";
 
+/** Whether the address that a command has printed was opened, and no screen has been chosen for it yet. */
+let isArriving = false;
+
 /** Reads the address. A token in it is stored and removed, so that copied links do not contain it. */
 function address() {
   if (location.hash.startsWith("#token=")) {
     token.set(location.hash.slice("#token=".length));
     history.replaceState(null, "", "#/");
+    isArriving = true;
   }
-  const [place, query = ""] = location.hash.replace(/^#\/?/, "").split("?");
+  const [place, query = ""] = location.hash.replace(/^#\/?/, "").split(/\?(.*)/s);
   const [name = "", ...path] = place.split("/").filter(Boolean);
   return { place, name, path, query: Object.fromEntries(new URLSearchParams(query)) };
 }
@@ -34,6 +39,10 @@ function App() {
   const session = useApi("session");
   if (session.error?.code === "HYP-API-002") return html`<${SignIn} refusal=${token.get() && session.error.message} />`;
   if (!session.data) return html`<main><h1>Hypha</h1><${Loaded} from=${session} /></main>`;
+  if (isArriving) {
+    isArriving = false;
+    if (at.place === "" && session.data.pages.some((it) => it.name === "batches")) location.replace("#/batches"); // only hypha run has it
+  }
   return html`<${Frame} session=${session.data} at=${at} />`;
 }
 
@@ -76,7 +85,17 @@ function Frame({ session, at }) {
         ${token.get() && html`<button onClick=${() => token.set("")}>Sign out</button>`}
       </span>
     </header>
-    <main tabindex="-1"><${Screen} key=${at.place} page=${page} at=${at} session=${session} /></main>`;
+    <main tabindex="-1">
+      <${Screen} key=${at.place} page=${page} at=${at} session=${session} />
+      <div class="floating"><${OrderNotice} /><${Lateness} paused=${paused} /></div>
+    </main>`;
+}
+
+function Lateness({ paused }) {
+  const seconds = useLateness();
+  return seconds > 0 && html`<p class="notice ${paused ? "plain" : "warn"}">
+    <b>Last updated ${seconds < 10 ? `${seconds} s` : duration(seconds)} ago.</b> <span role="status">${paused ? "The page is frozen." : "An answer of the console is late."}</span>
+  </p>`;
 }
 
 /** The links to all screens, in groups. In a narrow window they are behind a button. */
@@ -100,14 +119,17 @@ function Navigation({ pages, current }) {
 
 /** Shows a screen, after loading its script if it belongs to a library. */
 function Screen({ page, at, session }) {
-  const [crash] = useErrorBoundary(reportError);
+  const [crash, retry] = useErrorBoundary((thrown) => reportError(thrown)); // reportError refuses to be called as a method
+  useEffect(() => void (crash && retry()), [at]);
   const [{ default: View, error }, setModule] = useState({ default: page?.View });
   useEffect(() => {
     if (page && !View) import(`./pages/${page.name}.js`).then(setModule, (error) => setModule({ error }));
   }, []);
   if (!page) return html`<h1>Not found</h1><${Empty} title="There is no such screen">Begin at <a href="#/">Now</a>.<//>`;
-  if (crash || error) return html`<${Notice} tone="bad">This screen failed (${String(crash ?? error)}). Reload the page.<//>`;
-  return View && html`<${View} path=${at.path} query=${at.query} session=${session} />`;
+  if (error) return html`<${Notice} tone="bad">This screen failed (${String(error)}). Reload the page.<//>`;
+  if (crash) return html`<${Notice} tone="bad">This screen failed (${String(crash)}).<//><button onClick=${retry}>Try again</button>`;
+  // After a crash, what was half drawn leaves with this element.
+  return View && html`<div><${View} path=${at.path} query=${at.query} session=${session} /></div>`;
 }
 
 function shortcut(event, pages) {

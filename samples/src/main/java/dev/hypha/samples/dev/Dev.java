@@ -8,17 +8,22 @@ import dev.hypha.console.ConsoleBuilder;
 import dev.hypha.console.Tokens;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.samples.workers.QuietLog;
+import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.security.policy.Policy;
+import dev.hypha.spi.internal.ConsoleAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,11 +34,23 @@ public final class Dev implements Callable<Integer> {
     private static final int NODES_MAX = 16;
     private static final int PORT_MAX = 65_535;
 
+    /// The developer also sees the values of durable calls, which a console without a policy hides.
+    private static final Policy RIGHTS = Policy.builder()
+            .allow("dev", rule -> rule.principals("*").functions("*").permissions(Permission.values()))
+            .allow("dev-values", rule -> rule.principals("*").functions("*").shows("arguments", "result"))
+            .build();
+
     @Option(names = "--nodes", paramLabel = "N", description = "How many workers, 1 to 16 (default 3).")
     private int nodes = 3;
 
     @Option(names = "--port", paramLabel = "PORT", description = "The console's port (default 7100, or any free one).")
     private Optional<Integer> port = Optional.empty();
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "An address under which you reach the console, such as that of a proxy; repeat for more.")
+    private List<URI> urls = List.of();
 
     @Option(names = "--no-load", description = "Start no tasks and no stream.")
     private boolean noLoad;
@@ -77,6 +94,7 @@ public final class Dev implements Callable<Integer> {
         }
         AlertSettings settings;
         try {
+            urls.forEach(ConsoleAddress::check);
             // Like all else of a dev cluster, its alerts end with it.
             settings = alerts.map(AlertSettings::load).orElse(AlertSettings.DEFAULT);
         } catch (IllegalArgumentException e) {
@@ -110,9 +128,13 @@ public final class Dev implements Callable<Integer> {
         String token = Tokens.random();
         Console console = listen(Console.builder(runtime)
                 .token("developer", token)
+                .policy(() -> RIGHTS)
                 .part((_, _) -> new DevPart(cluster, runtime))
                 .part(new AlertsConsole(settings)));
-        System.out.printf("%n  %s#token=%s%n%n", console.address(), token);
+        System.out.println();
+        Stream.concat(Stream.of(console.address()), urls.stream())
+                .forEach(url -> System.out.println("  " + ConsoleAddress.withToken(url, token)));
+        System.out.println();
         System.out.println(
                 "Open this address. The screen 'Dev cluster' has a button that kills a node. Ctrl-C ends everything.");
         Path key = cluster.folder().resolve("deploy.key");
@@ -143,6 +165,7 @@ public final class Dev implements Callable<Integer> {
     }
 
     private Console listen(ConsoleBuilder builder) {
+        urls.forEach(builder::url);
         try {
             return builder.listen(loopback(port.orElse(Console.DEFAULT_PORT))).start();
         } catch (UncheckedIOException e) {

@@ -22,16 +22,20 @@ public final class Sites {
         this.urls = List.copyOf(urls);
     }
 
-    /// Checks the headers `Host` and `Origin`.
-    public void check(HttpExchange exchange) {
+    /// Checks the header `Host`.
+    public void checkHost(HttpExchange exchange) {
         String host = header(exchange, "Host");
         Matcher parts = HOST.matcher(host);
         if (!parts.matches()
                 || !isOwn(parts.group(1), exchange.getLocalAddress().getAddress())) {
             throw foreign("is for the host '" + host + "'");
         }
+    }
+
+    /// Checks the header `Origin`.
+    public void checkOrigin(HttpExchange exchange) {
         String origin = header(exchange, "Origin");
-        String same = (exchange instanceof HttpsExchange ? "https://" : "http://") + host;
+        String same = (exchange instanceof HttpsExchange ? "https://" : "http://") + header(exchange, "Host");
         if (!origin.isEmpty()
                 && !origin.equals(same)
                 && urls.stream().map(Sites::origin).noneMatch(origin::equals)) {

@@ -7,10 +7,10 @@ import dev.hypha.console.spi.Finding;
 import dev.hypha.console.spi.KeyedFinding;
 import dev.hypha.console.spi.Page;
 import dev.hypha.console.spi.Route;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The console's own routes, together with the parts of libraries.
@@ -33,15 +33,18 @@ public final class AllParts implements ConsolePart {
         }
     }
 
-    private AllParts(ClusterRuntime runtime) {
+    private AllParts(ClusterRuntime runtime, Supplier<List<ClusterRuntime>> callers) {
         this.runtime = runtime;
         this.submissions = new Submissions(runtime, events);
-        this.watch = new ClusterWatch(runtime, events, failures);
+        this.watch = new ClusterWatch(runtime, callers, events, failures);
     }
 
     /// Begins to watch the cluster, and opens the parts of libraries.
-    public static AllParts open(ClusterRuntime runtime, List<Provider> providers) {
-        AllParts all = new AllParts(runtime);
+    ///
+    /// @param callers further runtimes in this JVM, whose failed calls the console lists
+    public static AllParts open(
+            ClusterRuntime runtime, Supplier<List<ClusterRuntime>> callers, List<Provider> providers) {
+        AllParts all = new AllParts(runtime, callers);
         try {
             providers.forEach(provider -> all.libraries.add(provider.open(runtime, all.events)));
             all.libraries.add(new CoordinationPart(runtime));
@@ -80,6 +83,7 @@ public final class AllParts implements ConsolePart {
         routes.add(new FunctionRoute(runtime, watch).route());
         routes.addAll(new TaskListRoutes(watch, failures).routes());
         routes.addAll(new TaskRoutes(watch, submissions, failures, events).routes());
+        routes.add(new FailedCallRoute(watch, failures).route());
         routes.add(new TimelineRoute(watch).route());
         routes.addAll(new NodeRoutes(runtime, watch, events).routes());
         routes.add(new ConnectionRoute(watch).route());
@@ -102,7 +106,7 @@ public final class AllParts implements ConsolePart {
     @Override
     public List<KeyedFinding> keyedFindings() {
         return Stream.concat(
-                        Diagnosis.keyed(watch.workers(), Instant.now()).stream(),
+                        watch.findings(_ -> true).stream(),
                         libraries.stream().flatMap(part -> part.keyedFindings().stream()))
                 .toList();
     }

@@ -7,7 +7,10 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.Operator;
 import dev.hypha.console.internal.access.PolicyUser;
 import dev.hypha.console.spi.ApiException;
+import dev.hypha.console.spi.KeyedFinding;
 import dev.hypha.console.spi.User;
+import dev.hypha.core.FailureInspection;
+import dev.hypha.core.FunctionActivity;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
@@ -18,12 +21,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Follows the workers of a cluster with the console's own rights. The overview, the plots and the list of nodes come
 /// from here, so more browsers put no more load on the nodes. Thread-safe.
 final class ClusterWatch {
     private final ClusterRuntime runtime;
+    private final Supplier<List<ClusterRuntime>> programs;
     private final Operator operator;
     private final EventLog events;
     private final FailureCopies failures;
@@ -33,8 +40,11 @@ final class ClusterWatch {
     private final BackgroundLoop loop;
     private boolean isClosed;
 
-    ClusterWatch(ClusterRuntime runtime, EventLog events, FailureCopies failures) {
+    /// @param programs further runtimes in this JVM, whose calls the console shows too
+    ClusterWatch(
+            ClusterRuntime runtime, Supplier<List<ClusterRuntime>> programs, EventLog events, FailureCopies failures) {
         this.runtime = runtime;
+        this.programs = programs;
         this.operator = runtime.operator().waiting(Inquiry.PATIENCE);
         this.events = events;
         this.failures = failures;
@@ -132,6 +142,27 @@ final class ClusterWatch {
     /// Prepares questions of the console itself.
     Inquiry ownInquiry() {
         return new Inquiry(operator, workers(), _ -> true);
+    }
+
+    /// The callers in the console's own JVM, which need not be asked over the network.
+    Map<NodeId, FailureInspection> ownCallers() {
+        Map<NodeId, FailureInspection> callers = new HashMap<>();
+        Stream.concat(Stream.of(runtime), programs.get().stream())
+                .forEach(each -> callers.put(each.self().id(), each.inspection().failures()));
+        return callers;
+    }
+
+    /// What is slow, failing or unusual on the nodes that someone may read.
+    List<KeyedFinding> findings(Predicate<NodeId> mayRead) {
+        List<WorkerState> workers =
+                workers().stream().filter(worker -> mayRead.test(worker.id())).toList();
+        Map<NodeId, Map<String, FunctionActivity.Ended>> unseen = new HashMap<>();
+        workers.forEach(worker -> unseen.put(worker.id(), worker.details().unseenFailures()));
+        ownCallers().forEach((node, caller) -> unseen.put(node, caller.unseen()));
+        return Stream.concat(
+                        Diagnosis.keyed(workers, Instant.now()).stream(),
+                        UnseenFailures.findings(unseen.values(), mayRead).stream())
+                .toList();
     }
 
     Identity identityOf(NodeId node) {

@@ -30,10 +30,6 @@ final class Diagnosis {
 
     private Diagnosis() {}
 
-    static List<Finding> of(List<WorkerState> workers, Instant now) {
-        return keyed(workers, now).stream().map(KeyedFinding::finding).toList();
-    }
-
     static List<KeyedFinding> keyed(List<WorkerState> workers, Instant now) {
         Diagnosis diagnosis = new Diagnosis();
         for (WorkerState worker : workers) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 ///
 /// @param ageSeconds how long it was on its node
 /// @param queuedSeconds the part of that time before it started
+/// @param suspended whether it was a run of a durable workflow that has only left memory; its outcome is `moved`
 record EndedAttempt(
         TaskId id,
         String function,
@@ -23,7 +24,8 @@ record EndedAttempt(
         Duration ageSeconds,
         Duration queuedSeconds,
         Instant ended,
-        Optional<String> failure) {
+        Optional<String> failure,
+        boolean suspended) {
     static EndedAttempt of(EndedTask task) {
         return new EndedAttempt(
                 task.id(),
@@ -36,6 +38,7 @@ record EndedAttempt(
                 task.times().age(),
                 task.times().queued(),
                 task.ending().at(),
-                task.ending().failure());
+                task.ending().failure(),
+                task.isSuspended());
     }
 }

@@ -10,18 +10,23 @@ import dev.hypha.core.EndedTask;
 import dev.hypha.core.EndedTasks;
 import dev.hypha.core.TaskPast;
 import dev.hypha.spi.OutcomeKind;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Copies of the latest failed tasks and their logs, which outlive their nodes. Thread-safe.
 final class FailureCopies {
+    static final List<OutcomeKind> FAILURES =
+            OutcomeKind.all().stream().filter(EndedTask::isFailure).toList();
+
     private static final int COPIES_MAX = 1_000;
-    private static final EndedQuery LATEST = new EndedQuery(
-            "", "", OutcomeKind.all().stream().filter(EndedTask::isFailure).toList(), 10);
+    private static final EndedQuery LATEST = new EndedQuery("", "", FAILURES, 10);
 
     private final SequencedMap<Key, TaskPast> copies = new LinkedHashMap<>();
 
@@ -65,10 +70,22 @@ final class FailureCopies {
         return found;
     }
 
-    synchronized List<EndedTask> find(EndedQuery query) {
+    /// The copies of failures on those of some workers that did not answer, or have restarted since.
+    synchronized List<EndedTask> forgottenBy(List<WorkerState> workers, Set<NodeId> answered, EndedQuery query) {
+        Map<NodeId, Instant> forgottenUntil = new HashMap<>();
+        for (WorkerState worker : workers) {
+            forgottenUntil.put(
+                    worker.id(),
+                    answered.contains(worker.id())
+                            ? Instant.ofEpochMilli(worker.member().incarnation())
+                            : Instant.MAX);
+        }
         return copies.values().stream()
                 .flatMap(past -> past.attempts().stream())
                 .filter(query::matches)
+                .filter(task -> task.ending()
+                        .at()
+                        .isBefore(forgottenUntil.getOrDefault(task.place().node(), Instant.MIN)))
                 .toList();
     }
 }

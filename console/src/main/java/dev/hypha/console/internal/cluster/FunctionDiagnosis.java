@@ -66,7 +66,7 @@ final class FunctionDiagnosis {
         return findings;
     }
 
-    private static KeyedFinding keyed(String rule, String function, long count, Finding finding) {
+    static KeyedFinding keyed(String rule, String function, long count, Finding finding) {
         return new KeyedFinding(rule, function, Optional.empty(), Optional.of(function), count, finding);
     }
 
@@ -137,7 +137,7 @@ final class FunctionDiagnosis {
                         Finding.text(ended.failedRecently(), "attempt") + " failed in the last "
                                 + Finding.text(FunctionActivity.RECENT) + where(function) + ". The latest: "
                                 + withoutPackages(failure),
-                        link(function) + "&show=failed"));
+                        link(function) + "&show=failed-attempts"));
     }
 
     private String where(String function) {
@@ -201,7 +201,7 @@ final class FunctionDiagnosis {
                 + (limits.size() > NODES_NAMED_MAX ? "; more nodes have one)" : ")");
     }
 
-    private static String link(String function) {
+    static String link(String function) {
         return "tasks?function=" + URLEncoder.encode(function, UTF_8);
     }
 }

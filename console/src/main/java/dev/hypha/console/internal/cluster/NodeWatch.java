@@ -7,12 +7,13 @@ import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.cluster.Operator;
 import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.NodeActivity;
-import dev.hypha.core.ProcessorLoad;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Asks one worker for its activity each second. Each worker has its own thread, so a silent one delays no other.
@@ -35,10 +36,14 @@ final class NodeWatch {
     /// Whether the worker has a version that reports no details.
     private boolean isOlder;
 
-    /// False once the worker is known to have a version that does not.
-    private boolean reportsProcessors = true;
+    private final Set<Addition> lacking = EnumSet.noneOf(Addition.class);
 
-    private boolean reportsLimits = true;
+    /// The details that only later versions report.
+    private enum Addition {
+        PROCESSORS,
+        LIMITS,
+        UNSEEN_FAILURES
+    }
 
     /// A report of the worker, and the rates since the one before.
     record Reading(NodeActivity activity, long nanos, Series.Sample sample) {}
@@ -93,29 +98,31 @@ final class NodeWatch {
                     application,
                     mayHaveSlowParents(activity) ? operator.waits().answered().getOrDefault(node, Map.of()) : Map.of(),
                     operator.avoidances().answered().getOrDefault(node, List.of()),
-                    askForProcessors(),
-                    askForLimits(activity));
+                    askUnlessOlder(Addition.PROCESSORS, Operator::processors),
+                    askForLimits(activity),
+                    askUnlessOlder(Addition.UNSEEN_FAILURES, it -> it.failures().unseen())
+                            .orElse(Map.of()));
         }
     }
 
-    private Optional<ProcessorLoad> askForProcessors() throws InterruptedException {
-        if (!reportsProcessors) {
+    /// Does not ask again if the version of the worker lacks the question.
+    private <R> Optional<R> askUnlessOlder(Addition addition, Inquiry.Question<R> question)
+            throws InterruptedException {
+        if (lacking.contains(addition)) {
             return Optional.empty();
         }
-        Answers<ProcessorLoad> answers = operator.processors();
-        reportsProcessors = !answers.answered().isEmpty() || !answers.isComplete();
+        Answers<R> answers = question.to(operator);
+        if (answers.answered().isEmpty() && answers.isComplete()) {
+            lacking.add(addition);
+        }
         return Optional.ofNullable(answers.answered().get(node));
     }
 
     private List<FunctionLimit> askForLimits(NodeActivity activity) throws InterruptedException {
-        if (!reportsLimits
-                || activity.functions().values().stream()
-                        .allMatch(each -> each.load().queued() == 0)) {
-            return List.of();
-        }
-        Answers<List<FunctionLimit>> answers = operator.limits();
-        reportsLimits = !answers.answered().isEmpty() || !answers.isComplete();
-        return answers.answered().getOrDefault(node, List.of());
+        return activity.functions().values().stream()
+                        .allMatch(each -> each.load().queued() == 0)
+                ? List.of()
+                : askUnlessOlder(Addition.LIMITS, Operator::limits).orElse(List.of());
     }
 
     private static boolean mayHaveSlowParents(NodeActivity activity) {

@@ -4,12 +4,12 @@ import dev.hypha.ClusterNode;
 import dev.hypha.NodeId;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.Finding;
+import dev.hypha.console.spi.KeyedFinding;
 import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.Route;
 import dev.hypha.core.FunctionInfo;
 import dev.hypha.core.FunctionLoad;
 import dev.hypha.core.NodeActivity;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +50,9 @@ final class OverviewRoutes {
         List<NodeActivity> reports =
                 workers.stream().flatMap(worker -> worker.activity().stream()).toList();
         return new Overview(
-                Stream.concat(Diagnosis.of(workers, Instant.now()).stream(), libraries.get().stream())
+                Stream.concat(
+                                watch.findings(request.user()::mayRead).stream().map(KeyedFinding::finding),
+                                libraries.get().stream())
                         .sorted(Comparator.comparing(Finding::severity))
                         .toList(),
                 workers.stream()

@@ -84,23 +84,34 @@ final class RegisterRoutes {
         return registers(request, SpaceUse.WRITE);
     }
 
+    /// Writes take keys with the whitespace at their ends, so an exact match goes first.
     private RegisterList list(ApiRequest request) throws InterruptedException {
         Registers<RawValue> registers = registers(request, SpaceUse.READ);
         String key = request.get(KEY);
         String prefix = request.get(PREFIX);
-        Map<String, Versioned<RawValue>> found = key.isEmpty()
-                ? registers.list(prefix).all()
-                : registers
-                        .get(key)
-                        .filter(_ -> key.startsWith(prefix))
-                        .map(one -> Map.of(key, one))
-                        .orElse(Map.of());
+        String exactKey = request.exactQuery(KEY.name()).orElse("");
+        String exactPrefix = request.exactQuery(PREFIX.name()).orElse("");
+        Map<String, Versioned<RawValue>> found = find(registers, exactKey, exactPrefix);
+        if (found.isEmpty() && !(key.equals(exactKey) && prefix.equals(exactPrefix))) {
+            found = find(registers, key, prefix);
+        }
         return new RegisterList(
                 found.entrySet().stream()
                         .limit(request.get(QueryParameter.LIMIT))
                         .map(each -> row(each.getKey(), each.getValue()))
                         .toList(),
                 found.size());
+    }
+
+    private static Map<String, Versioned<RawValue>> find(Registers<RawValue> registers, String key, String prefix)
+            throws InterruptedException {
+        return key.isEmpty()
+                ? registers.list(prefix).all()
+                : registers
+                        .get(key)
+                        .filter(_ -> key.startsWith(prefix))
+                        .map(one -> Map.of(key, one))
+                        .orElse(Map.of());
     }
 
     private RegisterRow put(ApiRequest request) throws InterruptedException {

@@ -3,6 +3,7 @@ package dev.hypha.console.internal.cluster;
 import dev.hypha.TaskId;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.console.spi.User;
+import dev.hypha.core.EndedTask;
 import dev.hypha.core.FanOut;
 import dev.hypha.core.SpawnDetails;
 import dev.hypha.core.TaskDetails;
@@ -22,12 +23,14 @@ import java.util.function.UnaryOperator;
 /// @param attempts its ended attempts, oldest first
 /// @param submission present if it was submitted at this console
 /// @param fanOut the calls of its latest attempt that has spawned any
+/// @param failed its caller's record, if it has failed for good
 record TaskEvidence(
         TaskId id,
         Collection<TaskReport> reports,
         List<EndedAttempt> attempts,
         Optional<Submission> submission,
-        Optional<FanOut> fanOut) {
+        Optional<FanOut> fanOut,
+        Optional<EndedTask> failed) {
     private record Verdict(
             TaskStatus.State state, String sentence, Optional<OutcomeKind> outcome, Optional<String> failure) {
         Verdict(TaskStatus.State state, String sentence) {
@@ -52,6 +55,7 @@ record TaskEvidence(
         Optional<Submission.End> end = submission.flatMap(Submission::end);
         Optional<TaskDetails> live = live(reports)
                 .filter(it -> end.isEmpty()
+                        && failed.isEmpty()
                         && attempts.stream()
                                 .noneMatch(each -> each.attempt() == it.task().attempt()));
         Optional<SpawnDetails> spawned =
@@ -61,13 +65,16 @@ record TaskEvidence(
                 .map(Submission::function)
                 .or(() -> live.map(it -> it.task().function()))
                 .or(() -> spawned.map(SpawnDetails::function))
-                .or(() -> last.map(EndedAttempt::function));
+                .or(() -> last.map(EndedAttempt::function))
+                .or(() -> failed.map(EndedTask::function));
         if (function.isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> name =
-                liveName.or(() -> submission.flatMap(Submission::name)).or(() -> last.flatMap(EndedAttempt::name));
+        Optional<String> name = liveName.or(() -> submission.flatMap(Submission::name))
+                .or(() -> last.flatMap(EndedAttempt::name))
+                .or(() -> failed.flatMap(EndedTask::name));
         Verdict verdict = end.map(TaskEvidence::ofEnd)
+                .or(() -> failed.map(TaskEvidence::ofFailed))
                 .or(() -> live.map(TaskEvidence::ofLive))
                 .or(() -> spawned.map(TaskEvidence::ofSpawned))
                 .or(() -> submission.map(
@@ -100,7 +107,24 @@ record TaskEvidence(
                 TaskStatus.State.ENDED, "It " + verb(end.outcome()) + ".", Optional.of(end.outcome()), end.failure());
     }
 
+    private static Verdict ofFailed(EndedTask call) {
+        OutcomeKind outcome = call.ending().kind();
+        return new Verdict(
+                TaskStatus.State.ENDED,
+                "It " + verb(outcome) + (call.attempt() == 1 ? "" : " at attempt " + call.attempt()) + ", and "
+                        + call.place().caller() + " makes no further attempt.",
+                Optional.of(outcome),
+                call.ending().failure());
+    }
+
     private static Verdict ofAttempt(EndedAttempt last) {
+        if (last.suspended()) {
+            return new Verdict(
+                    TaskStatus.State.ENDED,
+                    "This run was suspended on " + last.node() + ". Its durable call goes on in the store.",
+                    Optional.of(last.outcome()),
+                    Optional.empty());
+        }
         String what = verb(last.outcome()) + " on " + last.node() + " after " + Finding.text(last.ageSeconds()) + ".";
         boolean isFinal = last.outcome() == OutcomeKind.SUCCEEDED || last.outcome() == OutcomeKind.CANCELLED;
         return new Verdict(
@@ -116,6 +140,7 @@ record TaskEvidence(
             case CANCELLED -> "was cancelled";
             case TIMED_OUT -> "timed out";
             case MOVED -> "was handed over";
+            case LOST -> "was lost";
             default -> "failed";
         };
     }
@@ -132,8 +157,8 @@ record TaskEvidence(
 
     private static Verdict ofLive(TaskDetails details) {
         TaskInfo task = details.task();
-        String ran = "It has run on " + task.place().node() + " for "
-                + Finding.text(task.times().age().minus(task.times().queued()));
+        String since = Finding.text(task.times().age().minus(task.times().queued()));
+        String ran = "It has run on " + task.place().node() + " for " + since;
         int children = details.kin().childrenTotal();
         String sentence = switch (task.state()) {
             case PLACING, QUEUED ->
@@ -141,11 +166,10 @@ record TaskEvidence(
                         + Finding.text(task.times().age()) + " and has not started.";
             case RUNNING -> ran + ".";
             case WAITING ->
-                ran + ", and waits for "
-                        + (children == 0
-                                ? "a channel or another task"
-                                : Finding.text(children, "call") + " that it spawned")
-                        + ".";
+                children == 0
+                        ? "It began on " + task.place().node() + " " + since
+                                + " ago, and waits for a channel, another task or a durable event."
+                        : ran + ", and waits for " + Finding.text(children, "call") + " that it spawned.";
             case STOPPING -> ran + ". It was asked to stop, and its function has not returned yet.";
         };
         return new Verdict(TaskStatus.State.valueOf(task.state().name()), sentence);

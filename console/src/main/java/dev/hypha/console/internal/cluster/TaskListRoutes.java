@@ -13,20 +13,17 @@ import dev.hypha.core.TaskInfo;
 import dev.hypha.core.TaskQuery;
 import dev.hypha.core.TaskSearch;
 import dev.hypha.spi.OutcomeKind;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Lists tasks. Each node filters all of its tasks before it applies the limit, so totals are exact.
 final class TaskListRoutes {
     static final QueryParameter<String> FUNCTION = QueryParameter.text("function", "A part of the function's name.");
     static final QueryParameter<String> NODE = QueryParameter.text("node", "The name of a node.");
-    private static final QueryParameter<String> NAME =
+    static final QueryParameter<String> NAME =
             QueryParameter.text("name", "A part of the call's name, in any letter case.");
     private static final QueryParameter<List<TaskInfo.State>> STATE =
             QueryParameter.choices("state", "The states to list.", TaskInfo.State.class);
@@ -86,7 +83,11 @@ final class TaskListRoutes {
                 request.get(QueryParameter.LIMIT).intValue());
         Inquiry inquiry = watch.inquiry(request.user(), request.get(NODE));
         Map<NodeId, EndedTasks> pages = inquiry.ask(operator -> operator.ended(query));
-        List<EndedTask> copies = copies(request, query, pages.keySet());
+        List<WorkerState> asked = watch.workers(request.user()).stream()
+                .filter(worker -> request.get(NODE).isEmpty()
+                        || request.get(NODE).equals(worker.id().name()))
+                .toList();
+        List<EndedTask> copies = failures.forgottenBy(asked, pages.keySet(), query);
         List<EndedAttempt> latest = Stream.concat(
                         copies.stream(), pages.values().stream().flatMap(page -> page.tasks().stream()))
                 .map(EndedAttempt::of)
@@ -99,25 +100,5 @@ final class TaskListRoutes {
                         + pages.values().stream().mapToLong(EndedTasks::total).sum(),
                 pages.values().stream().mapToLong(EndedTasks::notKept).sum(),
                 inquiry.unanswered());
-    }
-
-    /// The console's copies of failures on nodes that did not answer, or have restarted since.
-    private List<EndedTask> copies(ApiRequest request, EndedQuery query, Set<NodeId> answered) {
-        Map<NodeId, Instant> forgottenUntil = new HashMap<>();
-        for (WorkerState worker : watch.workers(request.user())) {
-            if (request.get(NODE).isEmpty()
-                    || request.get(NODE).equals(worker.id().name())) {
-                forgottenUntil.put(
-                        worker.id(),
-                        answered.contains(worker.id())
-                                ? Instant.ofEpochMilli(worker.member().incarnation())
-                                : Instant.MAX);
-            }
-        }
-        return failures.find(query).stream()
-                .filter(task -> task.ending()
-                        .at()
-                        .isBefore(forgottenUntil.getOrDefault(task.place().node(), Instant.MIN)))
-                .toList();
     }
 }

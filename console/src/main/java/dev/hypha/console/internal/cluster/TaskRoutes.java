@@ -8,6 +8,7 @@ import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.Route;
 import dev.hypha.console.spi.User;
+import dev.hypha.core.EndedTask;
 import dev.hypha.core.FanOut;
 import dev.hypha.core.TaskDetails;
 import dev.hypha.core.TaskPast;
@@ -28,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Submits, shows and cancels single tasks.
 final class TaskRoutes {
@@ -101,7 +103,13 @@ final class TaskRoutes {
         Submission submission =
                 submissions.submit(request.user(), request.body(TaskRequest.class), request.idempotencyKey());
         submission.await(patience);
-        return new TaskEvidence(submission.id(), List.of(), List.of(), Optional.of(submission), Optional.empty())
+        return new TaskEvidence(
+                        submission.id(),
+                        List.of(),
+                        List.of(),
+                        Optional.of(submission),
+                        Optional.empty(),
+                        Optional.empty())
                 .status(request.user(), Optional.empty(), attempt -> attempt, List.of())
                 .orElseThrow();
     }
@@ -130,7 +138,7 @@ final class TaskRoutes {
                 .toList();
         Optional<FanOut> fanOut =
                 inquiry.ask(operator -> operator.fanOut(id)).values().stream().findAny();
-        return new TaskEvidence(id, reports, attempts, submission, fanOut)
+        return new TaskEvidence(id, reports, attempts, submission, fanOut, failed(id, request.user(), inquiry))
                 .status(
                         request.user(),
                         name,
@@ -143,6 +151,15 @@ final class TaskRoutes {
         Map<NodeId, TaskPast> past = failures.of(id, user);
         past.putAll(inquiry.ask(operator -> operator.past(id)));
         return past;
+    }
+
+    /// The record of its caller.
+    private Optional<EndedTask> failed(TaskId id, User user, Inquiry inquiry) throws InterruptedException {
+        return Stream.concat(
+                        watch.ownCallers().values().stream().flatMap(caller -> caller.call(id).stream()),
+                        inquiry.ask(operator -> operator.failures().call(id)).values().stream())
+                .filter(call -> user.mayRead(call.place().node()))
+                .findAny();
     }
 
     private TaskFrames stack(ApiRequest request) throws InterruptedException {
@@ -177,7 +194,9 @@ final class TaskRoutes {
         TaskId id = id(request);
         Inquiry inquiry = inquiry(request);
         Map<NodeId, TaskPast> past = past(id, request.user(), inquiry);
-        if (past.isEmpty() && submissions.find(id).isEmpty()) {
+        if (past.isEmpty()
+                && submissions.find(id).isEmpty()
+                && failed(id, request.user(), inquiry).isEmpty()) {
             throw inquiry.unknown(id);
         }
         List<TaskLogLine> lines = new ArrayList<>();

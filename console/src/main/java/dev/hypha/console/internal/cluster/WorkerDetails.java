@@ -3,6 +3,7 @@ package dev.hypha.console.internal.cluster;
 import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.cluster.HyphaRelease;
 import dev.hypha.core.Avoidance;
+import dev.hypha.core.FunctionActivity;
 import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.ProcessorLoad;
@@ -24,11 +25,12 @@ record WorkerDetails(
         Map<String, FunctionWaits> waits,
         List<Avoidance> avoidances,
         Optional<ProcessorLoad> processors,
-        List<FunctionLimit> limits) {
-    static final WorkerDetails NONE =
-            new WorkerDetails(Optional.empty(), Optional.empty(), Map.of(), List.of(), Optional.empty(), List.of());
+        List<FunctionLimit> limits,
+        Map<String, FunctionActivity.Ended> unseenFailures) {
+    static final WorkerDetails NONE = new WorkerDetails(
+            Optional.empty(), Optional.empty(), Map.of(), List.of(), Optional.empty(), List.of(), Map.of());
 
     WorkerDetails with(Optional<HyphaRelease> known) {
-        return new WorkerDetails(known, application, waits, avoidances, processors, limits);
+        return new WorkerDetails(known, application, waits, avoidances, processors, limits, unseenFailures);
     }
 }

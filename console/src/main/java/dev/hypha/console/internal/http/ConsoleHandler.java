@@ -51,9 +51,10 @@ public final class ConsoleHandler implements HttpHandler {
         headers.set("Cache-Control", "no-store");
         Optional<User> user = Optional.empty();
         try {
-            sites.check(exchange);
+            sites.checkHost(exchange);
             String path = sites.withoutPrefix(exchange.getRequestURI().getRawPath());
             if (!method(exchange).equals("GET") || !sendFile(exchange, path)) {
+                sites.checkOrigin(exchange); // not for files, so that a page behind a proxy can show the refusal
                 try (RequestThreads.Work _ = RequestThreads.working()) {
                     user = Optional.of(users.apply(exchange));
                 }

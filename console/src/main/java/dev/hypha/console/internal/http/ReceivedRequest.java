@@ -30,6 +30,7 @@ final class ReceivedRequest implements ApiRequest {
     private final User user;
     private final Map<String, String> variables;
     private final Map<String, String> query = new HashMap<>();
+    private final Map<String, String> exactQuery = new HashMap<>();
     private final byte[] body;
 
     private ReceivedRequest(ReceivedRequest outer, Router.Match match, Map<String, String> query) {
@@ -38,6 +39,7 @@ final class ReceivedRequest implements ApiRequest {
         this.user = outer.user;
         this.variables = match.variables();
         this.query.putAll(query);
+        this.exactQuery.putAll(query);
         this.body = new byte[0];
     }
 
@@ -61,8 +63,9 @@ final class ReceivedRequest implements ApiRequest {
                 .split("&", -1)) {
             String[] parts = pair.split("=", 2);
             if (known.contains(parts[0])) {
-                query.merge(
-                        parts[0], parts.length == 1 ? "" : decode(parts[1]).strip(), (one, other) -> one + "," + other);
+                String value = parts.length == 1 ? "" : decode(parts[1]);
+                query.merge(parts[0], value.strip(), (one, other) -> one + "," + other);
+                exactQuery.merge(parts[0], value, (one, other) -> one + "," + other);
             } else if (!pair.isEmpty()) {
                 throw ApiException.Kind.INVALID.because("there is no parameter '" + parts[0] + "'; this route has "
                         + (known.isEmpty() ? "none" : known));
@@ -88,6 +91,11 @@ final class ReceivedRequest implements ApiRequest {
     @Override
     public <T> T get(QueryParameter<T> parameter) {
         return parameter.reader().apply(query.getOrDefault(parameter.name(), ""));
+    }
+
+    @Override
+    public Optional<String> exactQuery(String name) {
+        return Optional.ofNullable(exactQuery.get(name)).filter(value -> !value.isEmpty());
     }
 
     @Override

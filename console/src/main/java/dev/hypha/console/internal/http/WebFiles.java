@@ -7,6 +7,8 @@ import dev.hypha.console.spi.Page;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.util.Base64;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// The pages, scripts and styles of the web console. They contain no data of the cluster, so anyone may load them.
 final class WebFiles {
     private static final String FOLDER = "/dev/hypha/console/web";
+    private static final String PAGES = "/pages/";
     private static final Pattern NAME = Pattern.compile("(?:/[a-z]+)?/[a-z-]+\\.([a-z]+)");
     private static final Pattern IMPORT_MAP =
             Pattern.compile("<script type=\"importmap\">(.*?)</script>", Pattern.DOTALL);
@@ -39,7 +42,7 @@ final class WebFiles {
     private final String securityPolicy;
 
     WebFiles(List<Page> pages) {
-        scripts = pages.stream().collect(Collectors.toMap(page -> "/pages/" + page.name() + ".js", Page::script));
+        scripts = pages.stream().collect(Collectors.toMap(page -> PAGES + page.name() + ".js", Page::script));
         String importMap = IMPORT_MAP
                 .matcher(read(find("/index.html").orElseThrow()))
                 .results()
@@ -63,7 +66,28 @@ final class WebFiles {
     }
 
     private Optional<URL> find(String path) {
-        return Optional.ofNullable(scripts.getOrDefault(path, WebFiles.class.getResource(FOLDER + path)));
+        return Optional.ofNullable(scripts.getOrDefault(path, WebFiles.class.getResource(FOLDER + path)))
+                .or(() -> partOfAPage(path));
+    }
+
+    /// The script `stock.js` of a page can import `./stock-list.js`, which lies beside it.
+    private Optional<URL> partOfAPage(String path) {
+        return scripts.entrySet().stream()
+                .filter(page ->
+                        path.endsWith(".js") && path.startsWith(page.getKey().replace(".js", "-")))
+                .flatMap(page -> beside(page.getValue(), path.substring(PAGES.length())).stream())
+                .findFirst();
+    }
+
+    private static Optional<URL> beside(URL script, String name) {
+        String address = script.toExternalForm();
+        try {
+            URL file = new URI(address.substring(0, address.lastIndexOf('/') + 1) + name).toURL();
+            file.openStream().close();
+            return Optional.of(file);
+        } catch (IOException | URISyntaxException missing) {
+            return Optional.empty();
+        }
     }
 
     private static String read(URL file) {

@@ -1,13 +1,14 @@
-import { html, useApi, bytes, count, duration, Badge, Empty, Loaded, Notice, Table } from "hypha";
+import { html, useApi, useLimit, useState, bytes, count, duration, Badge, Empty, FirstOf, Loaded, More, Notice, Search, Table } from "hypha";
 
 const TONES = { leader: "good", follower: "plain" };
+const PROBLEMS_SHOWN = 5;
 const WAITERS_SHOWN = 5;
 
 export default function Coordination() {
   return html`
     <h1>Coordination</h1>
     <${Loaded} from=${useApi("coordination")}>${({ algorithm, groups, problems }) => html`
-      ${problems.slice(0, 5).map((text) => html`<${Notice}>${text}<//>`)}
+      <${FirstOf} label="problems" rows=${problems} first=${PROBLEMS_SHOWN}>${(some) => some.map((text) => html`<${Notice}>${text}<//>`)}<//>
       ${algorithm === "none"
         ? html`<section><${Empty} title="No node keeps locks or registers">
             Set <code>coordination.algorithm</code> on the workers.
@@ -17,19 +18,20 @@ export default function Coordination() {
 }
 
 function Locks() {
+  const [part, setPart] = useState("");
+  const [limit, raise] = useLimit();
   return html`<section>
-    <h2>Locks</h2>
-    <${Loaded} from=${useApi("locks")}>${({ locks, total }) => html`
-      ${total === 0 && html`<p class="muted">No lock is taken.</p>`}
+    <div class="row spread"><h2>Locks</h2><${Search} label="Name of the lock" value=${part} set=${setPart} /></div>
+    <${Loaded} from=${useApi("locks", { name: part, limit })}>${({ locks, total }) => html`
+      ${total === 0 && html`<p class="muted">${part ? "No lock that is taken has such a name." : "No lock is taken."}</p>`}
       <${Table} label="Locks" rows=${locks} id=${(lock) => lock.name} columns=${["Lock", "Token", "Held by", "Waiting, in order"]}
         cells=${({ name, token, holder, waiters }) => [
-          name,
+          html`<span class="spaces">${name}</span>`,
           String(token),
           claimant(holder),
-          html`${waiters.slice(0, WAITERS_SHOWN).map(claimant)}
-            ${waiters.length > WAITERS_SHOWN && html`<small>and ${count(waiters.length - WAITERS_SHOWN)} more</small>`}`,
+          html`<${FirstOf} label="waiters of ${name}" rows=${waiters} first=${WAITERS_SHOWN}>${(some) => some.map(claimant)}<//>`,
         ]} />
-      ${total > locks.length && html`<p class="muted">and ${count(total - locks.length)} more</p>`}`}
+      <${More} label="locks" shown=${locks.length} total=${total} raise=${raise} />`}
     <//>
   </section>`;
 }

@@ -1,5 +1,5 @@
 // The list of all jobs. Libraries add the kinds of job, each with its own script.
-import { html, useApi, useEffect, useState, post, go, count, date, Badge, Empty, Form, Loaded, Notice, Table } from "hypha";
+import { html, useApi, useEffect, useLimit, useState, post, go, Badge, Empty, Form, Loaded, More, Notice, Search, Table, Time } from "hypha";
 
 const ENDS = ["done", "failed", "cancelled"];
 
@@ -20,16 +20,19 @@ function Job({ kinds, path }) {
 }
 
 function JobList({ kinds }) {
-  const lists = kinds.map((kind) => useApi(kind.route)); // the kinds never change, so the hooks keep their order
-  const total = lists.reduce((sum, { data }) => sum + (data?.total ?? 0), 0);
+  const [name, setName] = useState("");
+  const [limit, raise] = useLimit();
+  const lists = kinds.map((kind) => useApi(kind.route, kind.filters ? { name, limit } : {})); // the kinds never change, so the hooks keep their order
+  const leftOut = lists.reduce((sum, { data }) => sum + (data ? data.total - data.jobs.length : 0), 0);
   const jobs = lists
     .flatMap(({ data }, i) => data?.jobs.map((job) => ({ ...job, kind: kinds[i] })) ?? [])
+    .filter((job) => job.kind.filters || job.name.toLowerCase().includes(name.trim().toLowerCase()))
     .sort((a, b) => ENDS.includes(a.state) - ENDS.includes(b.state) || Date.parse(b.submitted) - Date.parse(a.submitted));
   return html`
-    <h1>Jobs</h1>
+    <div class="row spread"><h1>Jobs</h1><${Search} label="Name of the job" value=${name} set=${setName} /></div>
     ${lists.map((list) => html`<${Loaded} from=${list}>${({ stale }) => html`<${Notice}>${stale}<//>`}<//>`)}
     <section>
-      ${lists.every(({ data }) => data?.total === 0) && html`<${Empty} title="No jobs yet">
+      ${jobs.length === 0 && lists.every(({ data }) => data) && html`<${Empty} title=${name ? "No job has such a name" : "No jobs yet"}>
         Submit the example below, or run <code>hypha job submit FILE</code>.
       <//>`}
       <${Table} label="Jobs" rows=${jobs} id=${(job) => job.kind.place(job.id)}
@@ -39,10 +42,10 @@ function JobList({ kinds }) {
           job.kind.title,
           html`<${Badge} state=${job.state} />`,
           ...job.kind.cells(job),
-          date(job.submitted),
+          html`<${Time} of=${job.submitted} />`,
           job.owner,
         ]} />
-      ${total > jobs.length && html`<p class="muted">and ${count(total - jobs.length)} older ones</p>`}
+      <${More} label="jobs" shown=${jobs.length} total=${jobs.length + leftOut} raise=${raise} />
     </section>
     <section>
       <h2>Submit a job</h2>

@@ -1,8 +1,16 @@
 import { h } from "preact";
 import htm from "../vendor/htm.js";
+import { Exact } from "./numbers.js";
+
+/** Preact would leave out a child that is an object. */
+const shown = (child) => (child instanceof Exact ? String(child) : Array.isArray(child) ? child.map(shown) : child);
+
+function element(type, properties, ...children) {
+  return h(type, properties, ...children.map(shown));
+}
 
 /** Markup as a template literal. Inserted values are always text, never markup. */
-export const html = htm.bind(h);
+export const html = htm.bind(element);
 
 /** Appends the parameters that have a value to a path. */
 export function withQuery(path, query = {}) {

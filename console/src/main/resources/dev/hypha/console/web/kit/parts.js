@@ -1,5 +1,6 @@
 // What all screens are made of.
 import { html } from "./html.js";
+import { Time } from "./time.js";
 
 const TONES = {
   good: ["active", "running", "succeeded", "done"],
@@ -7,7 +8,7 @@ const TONES = {
   plain: ["unusual", "waiting", "cancelled", "moved", "left"],
 };
 
-const isPresent = (value) => Boolean(value) || value === 0;
+export const isPresent = (value) => Boolean(value) || value === 0;
 
 export function Badge({ state, tone = Object.keys(TONES).find((it) => TONES[it].includes(state)) ?? "bad" }) {
   return html`<span class="badge ${tone}">${state.replaceAll("_", " ")}</span>`;
@@ -23,22 +24,11 @@ export function Empty({ title, children }) {
 }
 
 /** Shows an answer of useApi by the function that is its child, with its error and the nodes that it lacks. */
-export function Loaded({ from: { data, error }, gaps = true, children: show }) {
+export function Loaded({ from: { data, error, updated }, gaps = true, children: show }) {
   return html`
-    ${error && html`<${Notice} tone="bad">${error.message}${data && " (This is the last known state.)"}<//>`}
+    ${error && html`<${Notice} tone="bad">${error.message}${data && html` (This is the last known state${updated && html`, of <${Time} of=${updated} />`}.)`}<//>`}
     ${gaps && data?.unanswered?.map((it) => html`<${Notice}><b>${it.node}</b> is missing here: ${it.reason}.<//>`)}
     ${data ? show(data) : !error && html`<progress aria-label="Loading" />`}`;
-}
-
-/** A table. On a phone, each row becomes a block with the names of the columns. */
-export function Table({ label, columns, rows, cells, id = (_, i) => i, layout }) {
-  if (!rows.length) return null;
-  return html`<table aria-label=${label} class=${layout}>
-    <thead><tr>${columns.map((it) => html`<th scope="col">${it}</th>`)}</tr></thead>
-    <tbody>${rows.map((row, index) => html`
-      <tr key=${id(row, index)}>${cells(row).map((cell, i) => html`<td data-label=${columns[i]}>${isPresent(cell) && cell}</td>`)}</tr>`)}
-    </tbody>
-  </table>`;
 }
 
 /** Named values. Absent ones are left out. */

@@ -2,6 +2,7 @@
 import { useEffect, useRef } from "../vendor/hooks.js";
 import { clock } from "./format.js";
 import { html } from "./html.js";
+import { dayOf, timeText } from "./time.js";
 
 const HEIGHT = 160;
 const COMPACT = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 2 });
@@ -28,7 +29,7 @@ export function Plot({ title, points, series, marks = [], spans = [], band, top 
     };
   }, []);
   useEffect(() => {
-    state.plot.setData([points.map((it) => seconds(it.at)), ...series.map(({ key }) => points.map((it) => it[key]))]);
+    state.plot.setData([points.map((it) => seconds(it.at)), ...series.map(({ key }) => points.map((it) => it[key]?.valueOf() ?? null))]);
   }, [points]);
   return html`<section><h2>${title}</h2><div class="plot" ref=${box} /></section>`;
 }
@@ -41,7 +42,7 @@ function color(element, name) {
 
 function options(element, series, format, state) {
   const axis = { stroke: () => color(element, "muted"), grid: { stroke: () => color(element, "line"), width: 1 }, ticks: { show: false } };
-  const time = (value) => clock(value * 1000);
+  const tick = (value) => `${clock(value * 1000)}\n${dayOf(new Date(value * 1000))}`.trim();
   const pointedOrLatest = (text) => (plot, value, index, pointed) => {
     const shown = pointed == null ? plot.data[index]?.at(-1) : value;
     return shown == null ? "–" : text(shown);
@@ -55,11 +56,11 @@ function options(element, series, format, state) {
       y: { range: (_, min, max) => [0, Math.max(state.top, max * 1.1) || 1] },
     },
     axes: [
-      { ...axis, size: 28, space: 80, values: (_, all) => all.map(time) },
+      { ...axis, size: (_, ticks) => (ticks?.some((it) => it.includes("\n")) ? 44 : 28), space: 80, values: (_, all) => all.map(tick) },
       { ...axis, size: 58, values: (_, all) => all.map(format) },
     ],
     series: [
-      { label: "at", value: pointedOrLatest(time) },
+      { label: "at", value: pointedOrLatest((value) => timeText(value * 1000)) },
       ...series.map((it) => ({
         label: it.label,
         width: it.thin ? 1 : 2,

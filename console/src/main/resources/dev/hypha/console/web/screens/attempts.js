@@ -1,7 +1,12 @@
 // How an attempt of a task appears in lists and timelines.
-import { html, count, duration } from "hypha";
+import { html, count, duration, Badge } from "hypha";
 
 export const isFailure = (outcome) => Boolean(outcome) && !["succeeded", "cancelled", "moved"].includes(outcome);
+
+/** How an attempt has ended, or else what it does. */
+export function Outcome({ of: attempt }) {
+  return attempt.suspended ? html`<${Badge} state="suspended" tone="plain" />` : html`<${Badge} state=${attempt.outcome ?? attempt.state} />`;
+}
 
 export function TaskLink({ task }) {
   return html`<a href="#/tasks/${task.id}">${task.name ?? task.id}</a>${task.attempt > 1 && html` <small>attempt ${task.attempt}</small>`}`;
@@ -32,14 +37,14 @@ export function Progress({ of: { done, total, message } }) {
 }
 
 /** The queued and the running time of an attempt, on an axis of span seconds. It ends gap seconds before the axis does. */
-export function Bar({ task: { ageSeconds, queuedSeconds, outcome, state }, span, gap = 0 }) {
+export function Bar({ task: { ageSeconds, queuedSeconds, outcome, state, suspended }, span, gap = 0 }) {
   const width = (seconds) => ({ width: `${(100 * seconds) / Math.max(span, 0.001)}%` });
   const ran = Math.max(0, ageSeconds - queuedSeconds);
   const label = `queued for ${duration(queuedSeconds)}, ran for ${duration(ran)}`;
   return html`<span class="bar" role="img" aria-label=${label} title=${label}>
     <i class="warn" style=${width(queuedSeconds)} />
     ${!["queued", "placing"].includes(state) && html`
-      <i class="ran ${isFailure(outcome) ? "bad" : state === "waiting" ? "plain" : "good"}" style=${width(ran)} />`}
+      <i class="ran ${isFailure(outcome) ? "bad" : state === "waiting" || suspended ? "plain" : "good"}" style=${width(ran)} />`}
     <i style=${width(gap)} />
   </span>`;
 }

@@ -1,27 +1,32 @@
 // The connections of the workers, interrupted ones first.
-import { html, useApi, useState, count, Badge, Loaded, Table } from "hypha";
+import { html, useApi, useLimit, useState, count, Badge, Loaded, More, Table } from "hypha";
 
 const COLUMNS = ["Node", "Peer", "State", "Round trip", "Sent", "Received", "Resumptions"];
-const ROWS_MAX = 30;
+const ROWS = 30;
 const rate = (bytes) => (bytes < 2 ** 20 ? `${(bytes / 2 ** 10).toFixed(1)} KB/s` : `${(bytes / 2 ** 20).toFixed(1)} MB/s`);
 
 export function Connections({ workers }) {
-  const [chosen, choose] = useState("");
-  const node = workers.includes(chosen) ? chosen : "";
+  const [node, choose] = useState("");
+  const isGone = node !== "" && !workers.includes(node);
   return html`<section>
     <div class="row spread">
       <h2>Connections</h2>
       <label>Worker <select value=${node} onChange=${(event) => choose(event.target.value)}>
         <option value="">all</option>
-        ${workers.map((it) => html`<option value=${it}>${it}</option>`)}
+        ${(isGone ? [node, ...workers] : workers).map((it) => html`<option key=${it} value=${it}>${it}</option>`)}
       </select></label>
     </div>
-    <${Loaded} from=${useApi("connections", { node, limit: node ? 10 * ROWS_MAX : ROWS_MAX })} gaps=${node !== ""}>${({ connections, total }) => html`
-      <${Table} label="Connections" columns=${COLUMNS} rows=${connections} cells=${cells} />
-      ${total === 0 && html`<p class="muted">None reported. Workers of older releases do not report their connections.</p>`}
-      ${total > connections.length && html`<p class="muted">and ${count(total - connections.length)} more</p>`}`}
-    <//>
+    ${isGone ? html`<p class="muted">${node} has left or is dead.</p>` : html`<${List} node=${node} />`}
   </section>`;
+}
+
+function List({ node }) {
+  const [limit, raise] = useLimit(ROWS);
+  return html`<${Loaded} from=${useApi("connections", { node, limit })} gaps=${node !== ""}>${({ connections, total }) => html`
+    <${Table} label="Connections" columns=${COLUMNS} rows=${connections} id=${(it) => `${it.node} ${it.peer} ${it.dialled}`} cells=${cells} />
+    ${total === 0 && html`<p class="muted">None reported. Workers of older releases do not report their connections.</p>`}
+    <${More} label="connections" shown=${connections.length} total=${total} raise=${raise} />`}
+  <//>`;
 }
 
 function cells(it) {

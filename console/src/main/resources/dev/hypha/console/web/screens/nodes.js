@@ -1,13 +1,13 @@
 // The workers, those that are not active first.
-import { html, useApi, post, withQuery, bytes, count, date, duration, short, Action, Badge, Empty, Loaded, Plot, Table } from "hypha";
+import { html, useApi, post, withQuery, bytes, count, duration, short, Action, Badge, Empty, FirstOf, Loaded, Plot, Table, Time } from "hypha";
 import { processorPhrases } from "./attempts.js";
 import { Connections } from "./connections.js";
 
 const COLUMNS = ["Node", "State", "Slots", "Processors", "Heap", "Version", "Certificate ends", "Actions"];
-const ROWS_MAX = 30;
+const ROWS = 30;
 const isGone = (node) => node.state === "dead" || node.state === "left";
 const releaseOf = ({ release, version }) => (release ? `release ${release.number}${release.commit ? ` (${release.commit})` : ""}` : version);
-const failedTasks = (node, name) => withQuery("#/tasks", { node, function: name, show: "failed" });
+const failedTasks = (node, name) => withQuery("#/tasks", { node, function: name, show: "failed-attempts" });
 
 export default function Nodes() {
   const points = useApi("metrics").data?.points ?? [];
@@ -49,7 +49,7 @@ function cells(node) {
     usage && html`${bytes(usage.heapBytes)}<br /><small>of ${bytes(usage.heapMaxBytes)}</small>`,
     html`${application?.version ?? application?.code} <small>${application?.version && application.code}</small>
       <div><small>Hypha ${releaseOf(node)}<br />started ${duration(age)} ago</small></div>`,
-    usage && (node.certificateExpiry ? date(node.certificateExpiry) : "none reported"),
+    usage && (node.certificateExpiry ? html`<${Time} of=${node.certificateExpiry} />` : "none reported"),
     !isGone(node) && html`<${Actions} node=${node} />`,
   ];
 }
@@ -59,14 +59,16 @@ function Avoided({ nodes }) {
   return rows.length > 0 && html`<section>
     <h2>Avoided nodes</h2>
     <p class="muted">These callers send calls elsewhere. They try the node from time to time, and return to it after one success.</p>
-    <${Table} label="Avoided nodes" layout="reasons" columns=${["Function", "Node", "Caller", "Reason"]} rows=${rows.slice(0, ROWS_MAX)}
-      cells=${(it) => [
-        html`<a href=${failedTasks(it.node, it.function)} title=${it.function}>${short(it.function)}</a>`,
-        html`<b>${it.node}</b>`,
-        it.caller,
-        html`<small>${it.reason}</small>`,
-      ]} />
-    ${rows.length > ROWS_MAX && html`<p class="muted">and ${count(rows.length - ROWS_MAX)} more</p>`}
+    <${FirstOf} label="avoided nodes" rows=${rows} first=${ROWS}>${(some) => html`
+      <${Table} label="Avoided nodes" layout="reasons" columns=${["Function", "Node", "Caller", "Reason"]}
+        rows=${some} id=${(it) => `${it.node} ${it.function} ${it.caller}`}
+        cells=${(it) => [
+          html`<a href=${failedTasks(it.node, it.function)} title=${it.function}>${short(it.function)}</a>`,
+          html`<b>${it.node}</b>`,
+          it.caller,
+          html`<small>${it.reason}</small>`,
+        ]} />`}
+    <//>
   </section>`;
 }
 
@@ -76,16 +78,17 @@ function Failures({ nodes }) {
     .sort((a, b) => b.failedRecently - a.failedRecently || b.failed - a.failed);
   return rows.length > 0 && html`<section>
     <h2>Failures by node</h2>
-    <${Table} label="Failures by node" layout="reasons" columns=${["Function", "Node", "In 5 min", "Since its start", "Latest"]}
-      rows=${rows.slice(0, ROWS_MAX)} id=${(it) => `${it.node} ${it.function}`}
-      cells=${(it) => [
-        html`<a href=${failedTasks(it.node, it.function)} title=${it.function}>${short(it.function)}</a>`,
-        it.node,
-        count(it.failedRecently),
-        count(it.failed),
-        it.latest && html`<small>${it.latest}</small>`,
-      ]} />
-    ${rows.length > ROWS_MAX && html`<p class="muted">and ${count(rows.length - ROWS_MAX)} more</p>`}
+    <${FirstOf} label="failures" rows=${rows} first=${ROWS}>${(some) => html`
+      <${Table} label="Failures by node" layout="reasons" columns=${["Function", "Node", "In 5 min", "Since its start", "Latest"]}
+        rows=${some} id=${(it) => `${it.node} ${it.function}`}
+        cells=${(it) => [
+          html`<a href=${failedTasks(it.node, it.function)} title=${it.function}>${short(it.function)}</a>`,
+          it.node,
+          count(it.failedRecently),
+          count(it.failed),
+          it.latest && html`<small>${it.latest}</small>`,
+        ]} />`}
+    <//>
   </section>`;
 }
 

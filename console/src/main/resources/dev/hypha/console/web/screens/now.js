@@ -1,5 +1,5 @@
 // What is slow, failing or unusual, each with a reason.
-import { html, useApi, clock, count, Badge, Empty, Facts, Loaded, Plot } from "hypha";
+import { html, useApi, count, Badge, Empty, Facts, Loaded, Plot, Time } from "hypha";
 
 const FINDINGS_MAX = 50;
 const ALERTS_MAX = 10;
@@ -29,7 +29,7 @@ function Alerts() {
     <ul class="entries">${alerts.map((it) => html`
       <li key=${it.id}>
         ${it.silencedBy ? html`<${Badge} state="silenced" tone="plain" />` : html`<${Badge} state=${it.severity} />`}
-        <div><a href="#/alerts/${it.id}"><b>${it.title}</b></a><p class="muted">Since ${clock(it.since)}. ${it.reason}</p></div>
+        <div><a href="#/alerts/${it.id}"><b>${it.title}</b></a><p class="muted">Since <${Time} of=${it.since} />. ${it.reason}</p></div>
       </li>`)}
     </ul>
     ${total > alerts.length && html`<p class="muted"><a href="#/alerts">and ${total - alerts.length} more</a></p>`}
@@ -79,7 +79,7 @@ function Events() {
   return events.length > 0 && html`<section>
     <h2>Latest events</h2>
     <ul class="entries">${events.toReversed().map((it) => html`
-      <li key=${it.sequence}><span class="muted">${clock(it.at)}</span><a href="#/${it.subject}">${it.text}</a></li>`)}
+      <li key=${it.sequence}><span class="muted"><${Time} of=${it.at} /></span><a href="#/${it.subject}">${it.text}</a></li>`)}
     </ul>
   </section>`;
 }

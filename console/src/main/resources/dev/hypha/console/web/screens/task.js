@@ -1,6 +1,6 @@
 // One task: what it is doing, and why here.
-import { html, useApi, post, clock, count, duration, short, Action, Badge, Facts, Loaded, Notice, Table } from "hypha";
-import { Bar, ProcessorUse, Progress, USES, isFailure } from "./attempts.js";
+import { html, useApi, post, count, duration, short, timeText, Action, Badge, Facts, Loaded, Notice, Table } from "hypha";
+import { Bar, Outcome, ProcessorUse, Progress, USES, isFailure } from "./attempts.js";
 
 /** Frames of the JDK and of the runtime, which are dimmed. */
 const FOREIGN_FRAME = /^(java\.|jdk\.|sun\.|(app\/\/)?dev\.hypha\.core\.)/;
@@ -11,7 +11,7 @@ export default function Task({ id }) {
   const status = useApi(url);
   const known = status.data;
   return html`
-    <h1>${known ? html`${short(known.function)} <span class="muted">${known.name}</span> <${Badge} state=${status.error ? "unknown" : known.outcome ?? known.state} />` : "Task"}</h1>
+    <h1>${known ? html`${short(known.function)} <span class="muted">${known.name}</span> <${Outcome} of=${status.error ? { state: "unknown" } : { ...known, suspended: known.outcome === "moved" && known.attempts.at(-1)?.suspended }} />` : "Task"}</h1>
     <${Loaded} from=${status}>${(task) => html`
       ${task.current ? html`<${Live} url=${url} task=${task} />` : html`<${Summary} url=${url} task=${task} /><${Timeline} task=${task} />`}
       ${task.state !== "ended" && html`<${Why} url=${url} />`}
@@ -91,7 +91,7 @@ function Timeline({ task, calls = [] }) {
           ${depth ? html`↳ <a href="#/tasks/${call.id}">${short(call.function)}</a>` : `Attempt ${call.attempt}`}
           ${childrenNotShown > 0 && html` <small>with ${count(childrenNotShown)} more calls</small>`}
         </span>`,
-        html`<${Badge} state=${call.outcome ?? call.state} /> <${ProcessorUse} task=${call} />`,
+        html`<${Outcome} of=${call} /> <${ProcessorUse} task=${call} />`,
         call.node,
         duration(call.ageSeconds),
         html`<${Bar} task=${call} span=${span} gap=${gap} />`,
@@ -118,7 +118,7 @@ function Log({ url }) {
     <${Loaded} from=${useApi(`${url}/logs`)} gaps=${false}>${({ lines, notKept }) => html`
       ${notKept > 0 && html`<p class="muted">The last lines, and ${count(notKept)} more, not kept.</p>`}
       ${lines.length
-        ? html`<pre>${lines.map((it) => html`<span class="muted">${clock(it.at)} ${it.node} ${it.level}</span> ${it.text.trimEnd()}${"\n"}`)}</pre>`
+        ? html`<pre>${lines.map((it) => html`<span class="muted">${timeText(it.at)} ${it.node} ${it.level}</span> ${it.text.trimEnd()}${"\n"}`)}</pre>`
         : html`<p class="muted">No lines. What the function logs with SLF4J appears here.</p>`}`}
     <//>
   </section>`;

@@ -1,6 +1,7 @@
 // The oldest tasks, grouped by function. The nodes filter, so the page never holds more than LIMIT of them.
-import { html, useApi, useRef, withQuery, clock, count, duration, short, Badge, Empty, Loaded, Table } from "hypha";
-import { Bar, ProcessorUse, Progress, TaskLink } from "./attempts.js";
+import { html, useApi, useRef, withQuery, count, duration, short, Badge, Empty, Loaded, Table, Time } from "hypha";
+import { Bar, Outcome, ProcessorUse, Progress, TaskLink } from "./attempts.js";
+import FailedCalls from "./failed-calls.js";
 import { Filters } from "./filters.js";
 import Submit from "./submit.js";
 import Task from "./task.js";
@@ -14,7 +15,8 @@ const VIEWS = {
   running: { label: "Started", path: "tasks", filter: { state: "running,waiting,stopping" } },
   queued: { label: "Queued", path: "tasks", filter: { state: "queued,placing" } },
   ended: { label: "Ended", path: "ended-tasks" },
-  failed: { label: "Failed", path: "ended-tasks", filter: { outcome: "threw,timed_out,lost,denied,evicted,incompatible" } },
+  failed: { label: "Failed" },
+  "failed-attempts": { label: "Failed attempts", path: "ended-tasks", filter: { outcome: "threw,timed_out,lost,denied,evicted,incompatible" } },
 };
 
 export default function Tasks({ path: [id], query }) {
@@ -31,17 +33,18 @@ export default function Tasks({ path: [id], query }) {
       <label>Node <input type="search" name="node" /></label>
       <label>Show <select name="show">${Object.entries(VIEWS).map(([key, it]) => html`<option value=${key}>${it.label}</option>`)}</select></label>
     <//>
-    <${List} query=${query} />`;
+    ${query.show === "failed" ? html`<${FailedCalls} query=${query} limit=${LIMIT} />` : html`<${List} query=${query} />`}`;
 }
 
 function List({ query }) {
   const view = VIEWS[query.show] ?? VIEWS.live;
   const filter = { function: query.function, name: query.name, node: query.node, ...view.filter };
   const filtered = Object.values(filter).some(Boolean);
+  const unit = view.path === "tasks" ? "task" : "attempt";
   const answer = useApi(view.path, { ...filter, limit: LIMIT });
   return html`<${Loaded} from=${answer}>${({ tasks, total, notKept }) => html`
     ${(total > 0 || notKept > 0) && html`<p class="total">
-      <b>${count(total)} ${total === 1 ? "task" : "tasks"}</b>, the ${view.path === "tasks" ? "oldest" : "latest"} first.
+      <b>${count(total)} ${total === 1 ? unit : `${unit}s`}</b>, the ${view.path === "tasks" ? "oldest" : "latest"} first.
       ${total > tasks.length && " The filters search all of them."}
       ${notKept > 0 && ` And ${count(notKept)} more have ended on these nodes, not kept.`}
     </p>`}
@@ -121,9 +124,9 @@ function Ended({ tasks }) {
       cells=${(task) => [
         html`<${TaskLink} task=${task} />`,
         short(task.function),
-        html`<${Badge} state=${task.outcome} /> <small>${task.failure}</small>`,
+        html`<${Outcome} of=${task} /> <small>${task.suspended ? "Its durable call goes on in the store." : task.failure}</small>`,
         task.node,
-        clock(task.ended),
+        html`<${Time} of=${task.ended} />`,
         duration(task.ageSeconds),
       ]} />
   </section>`;

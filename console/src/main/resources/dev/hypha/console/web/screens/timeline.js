@@ -1,12 +1,12 @@
 // A batch with a lane for each worker, which shows idle workers and stragglers. All times are seconds before the answer.
-import { html, useApi, clock, count, duration, short, Badge, Empty, Loaded, Notice, Table } from "hypha";
+import { html, useApi, count, duration, short, Badge, Empty, Loaded, Notice, Table, Time } from "hypha";
 import { TaskLink, USES, isFailure, processorPhrases } from "./attempts.js";
 import { Filters } from "./filters.js";
 
 const PERIODS = { 10: "10 seconds", 60: "1 minute", 300: "5 minutes", 3600: "1 hour", 86400: "1 day" };
 const DEFAULTS = { seconds: 300 };
 const LEGEND = {
-  succeeded: "good", computes: "busy", "waits by itself": "plain", "waits for its calls": "plain", "cancelled or moved": "warn", "failed or abandoned": "bad",
+  succeeded: "good", computes: "busy", "waits by itself": "plain", "waits for its calls": "plain", "cancelled, moved or suspended": "warn", "failed or abandoned": "bad",
 };
 const AXIS_SECONDS_MIN = 0.1;
 /** A little more than one tick of a node's clock, by which a run may seem to overlap the one before it. */
@@ -62,7 +62,7 @@ function Batch({ at, lanes, seconds, filtered }) {
       <${Notice}>${sampled && "The hatched parts may show only a sample of the calls, so a gap there need not be idle time."}<//>
       ${lanes.map((lane) => html`<${Lane} key=${lane.node} lane=${lane} axis=${axis} filtered=${filtered} />`)}
       <div class="lane"><small class="axis">
-        <span>${clock(Date.parse(at) - 1000 * axis.from)}</span>
+        <span><${Time} of=${Date.parse(at) - 1000 * axis.from} /></span>
         <span>+${duration(axis.span / 2)}</span>
         <span>${axis.to === 0 ? "now" : `+${duration(axis.span)}`}</span>
       </small></div>

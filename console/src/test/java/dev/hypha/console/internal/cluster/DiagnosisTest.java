@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hypha.ClusterNode;
 import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
-import dev.hypha.console.spi.Finding;
 import dev.hypha.core.FunctionActivity;
 import dev.hypha.core.FunctionLoad;
 import dev.hypha.core.NodeActivity;
@@ -59,7 +58,9 @@ class DiagnosisTest {
     }
 
     private static List<String> titles(WorkerState worker) {
-        return Diagnosis.of(List.of(worker), NOW).stream().map(Finding::title).toList();
+        return Diagnosis.keyed(List.of(worker), NOW).stream()
+                .map(it -> it.finding().title())
+                .toList();
     }
 
     private static WorkerState worker(

@@ -10,6 +10,7 @@ import dev.hypha.TaskId;
 import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.cluster.HyphaRelease;
 import dev.hypha.console.spi.Finding;
+import dev.hypha.console.spi.KeyedFinding;
 import dev.hypha.core.EndedTask;
 import dev.hypha.core.FunctionActivity;
 import dev.hypha.core.FunctionLoad;
@@ -108,7 +109,9 @@ class FindingsAcrossNodesTest {
     }
 
     private static List<Finding> findings(Worker... workers) {
-        return Diagnosis.of(Stream.of(workers).map(Worker::state).toList(), Instant.EPOCH);
+        return Diagnosis.keyed(Stream.of(workers).map(Worker::state).toList(), Instant.EPOCH).stream()
+                .map(KeyedFinding::finding)
+                .toList();
     }
 
     private static List<String> titles(List<Finding> findings) {
@@ -179,7 +182,7 @@ class FindingsAcrossNodesTest {
                     new ClusterNode(id, 1, List.of(), facts, ClusterNode.State.ACTIVE),
                     Optional.of(activity),
                     Optional.empty(),
-                    new WorkerDetails(release, application, waits, List.of(), Optional.empty(), List.of()));
+                    new WorkerDetails(release, application, waits, List.of(), Optional.empty(), List.of(), Map.of()));
         }
     }
 }

@@ -1,4 +1,7 @@
-import { html, useApi, post, count, date, duration, short, Action, Badge, Empty, Facts, Form, Loaded, Notice, Plot, Table } from "hypha";
+import {
+  html, useApi, useLimit, post, count, duration, short,
+  Action, Badge, Empty, Facts, Form, Loaded, More, Notice, Plot, Table, Time,
+} from "hypha";
 
 const DIGITS = new Intl.NumberFormat("en", { maximumSignificantDigits: 3, notation: "compact" });
 const FORMATS = {
@@ -19,9 +22,10 @@ export default function Alerts({ path }) {
 }
 
 function All() {
+  const [limit, raise] = useLimit(300);
   return html`
     <h1>Alerts</h1>
-    <${Loaded} from=${useApi("alerts", { limit: 300 })}>${({ alerts, series, sends, problems }) => html`<section>
+    <${Loaded} from=${useApi("alerts", { limit })}>${({ alerts, total, series, sends, problems }) => html`<section>
       ${problems.map((text) => html`<${Notice} key=${text}>${text}<//>`)}
       ${alerts.length === 0 && html`<${Empty} title="No alerts">What is unusual for long enough appears here.<//>`}
       <${Table} label="Alerts" rows=${alerts} id=${(it) => it.id} columns=${["Alert", "State", "Actual", "Expected", "Since", "For"]}
@@ -30,25 +34,28 @@ function All() {
           html`<${State} of=${it} />`,
           value(it.actual, it.unit),
           value(it.expected, it.unit),
-          date(it.since),
+          html`<${Time} of=${it.since} />`,
           lasted(it),
         ]} />
+      <${More} label="alerts" shown=${alerts.length} total=${total} raise=${raise} />
       <p class="muted">${count(series)} series are watched. This console ${sends ? "sends alerts to its receivers" : "sends no messages"}.</p>
     </section>`}<//>
     <${Silences} />`;
 }
 
 function Silences() {
-  const silences = (useApi("silences").data?.silences ?? []).filter((it) => Date.parse(it.until) > Date.now());
+  const answer = useApi("silences");
+  const silences = (answer.data?.silences ?? []).filter((it) => Date.parse(it.until) > Date.now());
   const scope = (it) => ["alert", "node", "function", "rule"].filter((key) => it[key]).map((key) => `${key} ${it[key]}`).join(", ");
   return html`<section>
     <h2>Silences</h2>
+    <${Loaded} from=${answer}>${() => null}<//>
     <${Table} label="Silences" rows=${silences} id=${(it) => it.id} columns=${["For", "Author", "Comment", "Until", "Action"]}
       cells=${(it) => [
         scope(it),
         user(it.author),
         it.comment,
-        date(it.until),
+        html`<${Time} of=${it.until} />`,
         html`<${Action} label=${`End the silence ${it.id}`} run=${() => post(`silences/${it.id}/end`, {})}>End<//>`,
       ]} />
     <${SilenceForm}>
@@ -80,7 +87,8 @@ function One({ id }) {
         Function: alert.function && short(alert.function),
         Actual: value(alert.actual, alert.unit),
         Expected: value(alert.expected, alert.unit),
-        Since: date(alert.since),
+        Since: html`<${Time} of=${alert.since} />`,
+        Until: alert.until && html`<${Time} of=${alert.until} />`,
         For: lasted(alert),
         "Silenced by": alert.silencedBy && user(alert.silencedBy),
         Id: alert.id,

@@ -25,10 +25,13 @@ public final class DurableConsole implements ConsolePart.Provider {
     @Override
     public ConsolePart open(ClusterRuntime runtime, ConsolePart.Events events) {
         DurableOperator operator = Durable.of(runtime).operator();
-        DurableRoutes calls = new DurableRoutes(operator, events);
+        BlockedCalls blocked = new BlockedCalls(operator);
+        DurableRoutes calls = new DurableRoutes(operator, events, blocked);
         return new Part(
                 operator,
-                Stream.concat(calls.routes().stream(), new ScheduleRoutes(calls).routes().stream())
+                blocked,
+                Stream.of(calls.routes(), new SearchRoutes(calls).routes(), new ScheduleRoutes(calls).routes())
+                        .flatMap(List::stream)
                         .toList());
     }
 
@@ -37,22 +40,24 @@ public final class DurableConsole implements ConsolePart.Provider {
         private static final Duration PERIOD_WITHOUT_STORE = Duration.ofSeconds(30);
         private static final Duration LONG_WAIT = Duration.ofMinutes(1);
 
+        private final BlockedCalls blocked;
         private final List<Route> routes;
         private final BackgroundLoop watcher;
         private boolean hadStore;
         private volatile List<Finding> findings = List.of();
 
-        Part(DurableOperator operator, List<Route> routes) {
+        Part(DurableOperator operator, BlockedCalls blocked, List<Route> routes) {
+            this.blocked = blocked;
             this.routes = routes;
             this.watcher = new BackgroundLoop("console-durable", () -> look(operator)).startAfter(PERIOD);
         }
 
         private Duration look(DurableOperator operator) throws InterruptedException {
             try {
+                DurableOperator.Counts counts = operator.counts();
+                blocked.look(counts);
                 findings = findingsOf(
-                        operator.counts(),
-                        operator.paused(),
-                        operator.pausedSchedules().keySet());
+                        counts, operator.paused(), operator.pausedSchedules().keySet());
                 hadStore = true;
             } catch (DurableException e) {
                 // Workers that are down or deny the request say nothing about a store.
@@ -67,7 +72,7 @@ public final class DurableConsole implements ConsolePart.Provider {
             return hadStore ? PERIOD : PERIOD_WITHOUT_STORE;
         }
 
-        private static List<Finding> findingsOf(
+        private List<Finding> findingsOf(
                 DurableOperator.Counts counts, List<String> paused, Set<String> pausedSchedules) {
             List<Finding> found = new ArrayList<>();
             long failed = counts.calls().getOrDefault(CallState.FAILED, 0L);
@@ -78,6 +83,7 @@ public final class DurableConsole implements ConsolePart.Provider {
                         "A failed call stays until it is run again, cancelled or deleted.",
                         "durable?state=failed"));
             }
+            blocked.finding().ifPresent(found::add);
             if (!paused.isEmpty()) {
                 found.add(new Finding(
                         Finding.Severity.UNUSUAL,

@@ -2,6 +2,7 @@ package dev.hypha.durable.console;
 
 import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.Event;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Optional;
 /// file.
 ///
 /// @param published the JSON of each published value
+/// @param awaited see [DurableOperator#awaited]
 record DurableDetails(
         CallStatus status,
         String options,
@@ -22,7 +24,10 @@ record DurableDetails(
         long stepCount,
         List<DurableWait> waits,
         Map<String, String> published,
-        Optional<String> owner) {
+        Optional<String> owner,
+        List<DurableAwaited> awaited) {
+
+    record DurableAwaited(Event.Kind kind, String name) {}
 
     record DurableFailure(String code, String message, String stackTrace) {}
 
@@ -30,7 +35,8 @@ record DurableDetails(
 
     record DurableWait(String name, boolean signal, Optional<Instant> until, boolean received, boolean over) {}
 
-    static DurableDetails of(DurableOperator.Details call, Map<String, String> published, Optional<String> owner) {
+    static DurableDetails of(
+            DurableOperator.Details call, Map<String, String> published, Optional<String> owner, List<Event> awaited) {
         return new DurableDetails(
                 call.status(),
                 call.options(),
@@ -46,6 +52,9 @@ record DurableDetails(
                         .map(it -> new DurableWait(it.name(), it.signal(), it.until(), it.received(), it.over()))
                         .toList(),
                 published,
-                owner);
+                owner,
+                awaited.stream()
+                        .map(it -> new DurableAwaited(it.kind(), it.name()))
+                        .toList());
     }
 }

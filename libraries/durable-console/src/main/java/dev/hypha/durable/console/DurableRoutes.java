@@ -6,42 +6,33 @@ import dev.hypha.console.spi.ConsolePart;
 import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.Route;
 import dev.hypha.console.spi.User;
-import dev.hypha.durable.CallQuery;
-import dev.hypha.durable.CallState;
-import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.security.Access;
 import dev.hypha.security.Permission;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
 /// The routes of durable calls. Ids are in queries and bodies, because proxies change paths with slashes and dots.
 ///
 /// A user's rights depend on the call, so the handlers check them: see [UserRights].
-record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
-    private static final QueryParameter<List<CallState>> STATE =
-            QueryParameter.choices("state", "The states to list.", CallState.class);
-    private static final QueryParameter<String> FUNCTION =
-            QueryParameter.text("function", "The whole name of the function.");
-    private static final QueryParameter<String> PREFIX = QueryParameter.text("prefix", "The beginning of the ids.");
-    private static final QueryParameter<String> AFTER =
-            QueryParameter.text("after", "The field next of the previous page.");
-    private static final QueryParameter<Long> LIMIT =
-            QueryParameter.number("limit", "The maximum number of calls.", 1, 1_000, 100);
+record DurableRoutes(DurableOperator operator, ConsolePart.Events events, BlockedCalls blocked) {
     private static final QueryParameter<String> ID = QueryParameter.text("id", "The id of the call or of a step.");
 
     /// The store. Without `read-state` for the cluster, it has no counts and no workers.
+    ///
+    /// @param blocked how many of the calls were blocked some seconds ago
     record DurableStore(
             boolean configured,
             Map<String, Long> calls,
+            long blocked,
             Duration oldestDueSeconds,
             List<String> workers,
             List<String> paused,
@@ -50,14 +41,16 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
 
     record DurableLimit(String name, String text) {}
 
-    /// A page.
-    ///
-    /// @param owners by the ids of the calls
-    record DurableCalls(List<CallStatus> calls, Optional<String> next, Map<String, String> owners) {}
-
     record DurableId(String id) {}
 
     record DurableSignal(String id, String name, String json) {}
+
+    record DurableMessage(String id, String topic, String key, String json) {}
+
+    /// The values of a call as JSON, as far as the user may see them.
+    ///
+    /// @param problems why one is missing
+    record DurableValues(Optional<String> arguments, Optional<String> result, List<String> problems) {}
 
     record DurableFunction(String function) {}
 
@@ -71,15 +64,16 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
         return failure.code().equals("HYP-DUR-001");
     }
 
+    /// Whether a failure says that no worker can read the request.
+    static boolean meansOlderWorkers(DurableException failure) {
+        return failure.code().equals("HYP-DUR-050");
+    }
+
     List<Route> routes() {
         return List.of(
                 Route.get("/durable", "Counts the durable calls, and lists schedules, limits and pauses.")
                         .forAnyUser()
                         .answers(DurableStore.class, translated(this::store)),
-                Route.get("/durable/calls", "Lists durable calls, the latest first.")
-                        .forAnyUser()
-                        .query(STATE, FUNCTION, PREFIX, AFTER, LIMIT)
-                        .answers(DurableCalls.class, translated(this::list)),
                 Route.get("/durable/call", "Describes a durable call: why it waits, its failure and its steps.")
                         .forAnyUser()
                         .query(ID)
@@ -88,6 +82,10 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
                         .forAnyUser()
                         .query(ID)
                         .answers(DurableTimeline.class, translated(this::timeline)),
+                Route.post("/durable/values", "Shows the arguments and the result of a call, by a rule with shows.")
+                        .forAnyUser()
+                        .body(DurableId.class)
+                        .answers(DurableValues.class, translated(this::values)),
                 order("retry", "Runs a failed or cancelled call again.", DurableId.class, this::retry),
                 order("cancel", "Cancels a call and its steps.", DurableId.class, this::cancel),
                 order("delete", "Deletes a call that has ended.", DurableId.class, this::delete),
@@ -97,8 +95,13 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
                         DurableId.class,
                         this::takeOver),
                 order("signal", "Gives a value to a call that awaits it.", DurableSignal.class, this::signal),
+                order("send", "Sends a message to a call.", DurableMessage.class, this::send),
                 order("pause", "Starts no more calls of a function; * means all.", DurableFunction.class, this::pause),
                 order("resume", "Ends a pause.", DurableFunction.class, this::resume));
+    }
+
+    CallAccess access() {
+        return new CallAccess(operator);
     }
 
     DurableOperator as(ApiRequest request) {
@@ -119,6 +122,7 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
             return new DurableStore(
                     true,
                     calls,
+                    readsAll ? blocked.count() : 0,
                     counts.map(DurableOperator.Counts::oldestDue).orElse(Duration.ZERO),
                     counts.map(DurableOperator.Counts::workers).orElse(List.of()),
                     view.paused().stream()
@@ -141,7 +145,7 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
             if (!meansNoStore(e)) {
                 throw e;
             }
-            return new DurableStore(false, Map.of(), Duration.ZERO, List.of(), List.of(), List.of(), List.of());
+            return new DurableStore(false, Map.of(), 0, Duration.ZERO, List.of(), List.of(), List.of(), List.of());
         }
     }
 
@@ -152,83 +156,21 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
                 Optional.empty());
     }
 
-    private DurableCalls list(ApiRequest request) {
-        DurableOperator.Page page = as(request)
-                .list(new CallQuery(
-                        Set.copyOf(request.get(STATE)),
-                        Optional.of(request.get(FUNCTION)).filter(text -> !text.isEmpty()),
-                        request.get(PREFIX),
-                        Optional.of(request.get(AFTER)).filter(text -> !text.isEmpty()),
-                        request.get(LIMIT).intValue()));
-        Map<String, String> owners = new TreeMap<>(
-                as(request).owners(page.calls().stream().map(CallStatus::id).toList()));
-        UserRights general = UserRights.inGeneral(request.user());
-        List<CallStatus> calls = general.has(Permission.READ_STATE)
-                ? page.calls()
-                : page.calls().stream()
-                        .filter(it -> UserRights.of(
-                                        request.user(), it.function(), Optional.ofNullable(owners.get(it.id())))
-                                .maySee())
-                        .toList();
-        if (calls.isEmpty()) {
-            general.requireAnySight();
-        }
-        owners.keySet().retainAll(calls.stream().map(CallStatus::id).collect(Collectors.toSet()));
-        return new DurableCalls(calls, page.next(), owners);
-    }
-
-    /// Finds out with the console's own rights what a call is, because a user may control what it may not see.
-    private UserRights rights(ApiRequest request, String id) {
-        Optional<CallStatus> found = id.isEmpty() ? Optional.empty() : statusOf(id);
-        if (found.isEmpty()) {
-            UserRights.inGeneral(request.user()).requireAnySight();
-            throw id.isEmpty()
-                    ? ApiException.Kind.INVALID.because("id is missing; GET /durable/calls lists the ids")
-                    : unknown(id);
-        }
-        UserRights rights = UserRights.of(request.user(), found.get().function(), ownerOf(id));
-        return found.get()
-                .parent()
-                .flatMap(this::statusOf)
-                .map(it -> rights.asStepOf(it.function()))
-                .orElse(rights);
-    }
-
-    private Optional<CallStatus> statusOf(String id) {
-        return operator.describe(id).map(DurableOperator.Details::status);
-    }
-
-    private Optional<String> ownerOf(String id) {
-        return Optional.ofNullable(operator.owners(List.of(id)).get(id));
-    }
-
-    private static ApiException unknown(String id) {
-        return ApiException.Kind.NOT_FOUND.because(
-                "there is no durable call '" + id + "'; GET /durable/calls lists them");
-    }
-
-    private String visibleId(ApiRequest request) {
-        String id = request.get(ID);
-        if (id.isEmpty() || !UserRights.inGeneral(request.user()).has(Permission.READ_STATE)) {
-            rights(request, id).requireSight();
-        }
-        return id;
-    }
-
     private DurableDetails describe(ApiRequest request) {
-        String id = visibleId(request);
+        String id = access().visibleId(request, ID);
+        DurableOperator.Details call = as(request).describe(id).orElseThrow(() -> CallAccess.unknown(id));
         return DurableDetails.of(
-                as(request).describe(id).orElseThrow(() -> unknown(id)), published(request), ownerOf(id));
+                call, published(request, id), access().ownerOf(id), as(request).awaited(id));
     }
 
     private DurableTimeline timeline(ApiRequest request) {
-        String id = visibleId(request);
+        String id = access().visibleId(request, ID);
         return DurableTimeline.of(as(request).timeline(id), as(request).signalSenders(id));
     }
 
-    private Map<String, String> published(ApiRequest request) {
+    private Map<String, String> published(ApiRequest request, String id) {
         try {
-            return as(request).published(request.get(ID));
+            return as(request).published(id);
         } catch (DurableException e) {
             if (e.kind() != DurableException.Kind.INVALID) {
                 throw e;
@@ -237,10 +179,40 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
         }
     }
 
+    private DurableValues values(ApiRequest request) {
+        String id = idInBody(request);
+        UserRights rights = access().rights(request, id);
+        rights.requireSight();
+        if (!rights.pass(it -> it.requireShown("result"))) {
+            rights.requireShown("arguments");
+        }
+        List<String> problems = new ArrayList<>();
+        return new DurableValues(
+                shown(rights, "arguments", () -> Optional.of(as(request).arguments(id)), problems),
+                shown(rights, "result", () -> as(request).result(id), problems),
+                problems.stream().distinct().toList());
+    }
+
+    /// A value that cannot be shown does not hide the other.
+    private static Optional<String> shown(
+            UserRights rights, String part, Supplier<Optional<String>> value, List<String> problems) {
+        try {
+            rights.requireShown(part);
+            return value.get();
+        } catch (ApiException | DurableException e) {
+            problems.add(String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private static String idInBody(ApiRequest request) {
+        return request.body(DurableId.class).id();
+    }
+
     /// Checks the user's rights for the call that the body names, and returns its id.
     private String allowed(ApiRequest request, Consumer<UserRights> check) {
-        String id = request.body(DurableId.class).id();
-        check.accept(rights(request, id));
+        String id = idInBody(request);
+        check.accept(access().rights(request, id));
         return id;
     }
 
@@ -269,11 +241,22 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
 
     private DurableChange signal(ApiRequest request) {
         DurableSignal signal = request.body(DurableSignal.class);
-        rights(request, signal.id()).requireSignal(signal.name());
+        String id = signal.id();
+        access().rights(request, id).requireSignal(signal.name());
         return recorded(
                 request,
-                as(request).signal(signal.id(), signal.name(), signal.json()),
-                "sent the signal " + signal.name() + " to the durable call " + signal.id());
+                as(request).signal(id, signal.name(), signal.json()),
+                "sent the signal " + signal.name() + " to the durable call " + id);
+    }
+
+    private DurableChange send(ApiRequest request) {
+        DurableMessage message = request.body(DurableMessage.class);
+        String id = message.id();
+        access().rights(request, id).requireSignal(message.topic());
+        return recorded(
+                request,
+                as(request).send(id, message.topic(), message.key(), message.json()),
+                "sent a message of " + message.topic() + " to the durable call " + id);
     }
 
     private static String administered(ApiRequest request) {

@@ -8,6 +8,7 @@ import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// What the console's own policy lets a user do with one call or schedule. That is all that guards workers without a
 /// policy. The others decide again, and keep the record, because each request names its user.
@@ -32,8 +33,12 @@ record UserRights(User user, String function, AccessDetails details) {
     }
 
     boolean has(Permission permission) {
+        return pass(rights -> rights.require(permission));
+    }
+
+    boolean pass(Consumer<UserRights> check) {
         try {
-            require(permission);
+            check.accept(this);
             return true;
         } catch (ApiException denied) {
             return false;
@@ -80,6 +85,16 @@ record UserRights(User user, String function, AccessDetails details) {
                                 AccessDetails.NONE.ownedBy(details.owner()).withSignal(name))
                         .has(Permission.CALL),
                 Permission.CALL);
+    }
+
+    /// @param part `arguments` or `result`
+    void requireShown(String part) {
+        AccessDetails asked = AccessDetails.NONE.ownedBy(details.owner()).showing(part);
+        if (!new UserRights(user, function, asked).has(Permission.CALL)) {
+            throw ApiException.Kind.DENIED.because(user.identity() + " may not see the " + part + " of " + function
+                    + "; the console needs a --policy in which a rule with 'shows: [" + part
+                    + "]' allows it, and none denies the function");
+        }
     }
 
     private void requireUnless(boolean excused, Permission permission) {

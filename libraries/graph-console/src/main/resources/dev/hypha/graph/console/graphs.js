@@ -1,6 +1,6 @@
 import {
-  html, useApi, clock, count, date, duration, recoveries,
-  Badge, Facts, JobActions, Loaded, Notice, Plot, Table,
+  html, useApi, count, duration, recoveries,
+  Badge, Facts, FirstOf, JobActions, Loaded, Notice, Plot, Table, Time,
 } from "hypha";
 
 export const example = `name: ranks
@@ -13,6 +13,7 @@ execution: {workers: 1}
 const MARKS = { loss: "bad", recovery: "warn" };
 
 export const route = "jobs";
+export const filters = true;
 export const place = (id) => `jobs/${id}`;
 export const cells = (job) => [html`superstep ${job.progress.superstep} <${Remaining} job=${job} />`, checkpoint(job), recoveries(job)];
 
@@ -20,7 +21,8 @@ export default function Job({ url }) {
   const status = useApi(url);
   const stale = useApi("jobs", { limit: 1 }).data?.stale;
   const why = useApi(`${url}/explain`).data;
-  const events = useApi(`${url}/events`).data?.events ?? [];
+  const timeline = useApi(`${url}/events`);
+  const events = timeline.data?.events ?? [];
   const points = useApi(`${url}/metrics`).data?.points ?? [];
   const marks = events.filter((it) => MARKS[it.kind]).map((it) => ({ at: it.at, label: it.kind, color: MARKS[it.kind] }));
   return html`
@@ -37,7 +39,7 @@ export default function Job({ url }) {
           Driver: job.driver && `number ${job.attempt} on ${job.driver}`,
           Graph: job.result && `${count(job.result.vertices)} vertices, ${count(job.result.edges)} edges`,
           Owner: job.owner,
-          Submitted: date(job.submitted),
+          Submitted: html`<${Time} of=${job.submitted} />`,
           Id: job.id,
         }} />
         <${JobActions} url=${url} state=${job.state} warning="End the job ${job.name} without results?" />
@@ -54,15 +56,24 @@ export default function Job({ url }) {
       </div>`}
       <section>
         <h2>Timeline</h2>
-        <${Table} label="Timeline" columns=${["Time", "Kind", "What happened"]} rows=${condensed(events)}
-          cells=${(it) => [clock(it.at), it.kind !== "note" && html`<${Badge} state=${it.kind} tone=${MARKS[it.kind] ?? "good"} />`, it.text]} />
+        <${Loaded} from=${timeline}>${() => html`<${Timeline} events=${events} />`}<//>
       </section>`}
     <//>`;
 }
 
+function Timeline({ events }) {
+  return html`<${FirstOf} label="events" rows=${condensed(events)} first=${200}>${(some) => html`
+    <${Table} label="Timeline" columns=${["Time", "Kind", "What happened"]} rows=${some} cells=${(it) => [
+      html`<${Time} of=${it.at} />`,
+      it.kind !== "note" && html`<${Badge} state=${it.kind} tone=${MARKS[it.kind] ?? "good"} />`,
+      it.text,
+    ]} />`}
+  <//>`;
+}
+
 /** The latest events first. Of consecutive checkpoints only the last one matters. */
 function condensed(events) {
-  return events.filter((it, i) => it.kind !== "checkpoint" || events[i + 1]?.kind !== "checkpoint").reverse().slice(0, 200);
+  return events.filter((it, i) => it.kind !== "checkpoint" || events[i + 1]?.kind !== "checkpoint").reverse();
 }
 
 function checkpoint({ state, progress: { checkpointed, checkpointAgeSeconds: age } }) {

@@ -21,7 +21,7 @@ function Ledger({ name, id, member, state, serving, signedRound, roster, members
         cells=${(it) => [
           it.name,
           count(it.weight),
-          `${Math.floor((100 * it.weight) / total)} %`,
+          `${count(Math.floor((1000 * it.weight) / total) / 10)} %`,
           it.address,
           html`<${Badge} state=${it.heard ? "heard" : "silent"} tone=${it.heard ? "good" : "warn"} />`,
         ]} />

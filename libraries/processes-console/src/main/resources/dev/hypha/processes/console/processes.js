@@ -1,4 +1,4 @@
-import { html, useApi, bytes, count, date, short, Badge, Empty, Loaded, Table } from "hypha";
+import { html, useApi, bytes, count, short, Badge, Empty, Loaded, Table, Time } from "hypha";
 
 const words = (reason) => reason.replaceAll("_", " ");
 const owner = (child) => short(child.className) + (child.unit && ` in ${child.unit}`);
@@ -36,7 +36,7 @@ function Ended({ rows }) {
     <h2>Ended lately</h2>
     <${Table} label="Ended processes" rows=${rows} id=${(it) => `${it.node}/${it.child.pid}`}
       columns=${["Class", "Worker", "Ended", "Why", "Memory", "Calls", "Task"]}
-      cells=${(it) => [owner(it.child), it.node, date(it.at), why(it), memory(it.child), count(it.child.calls), task(it.child)]} />
+      cells=${(it) => [owner(it.child), it.node, html`<${Time} of=${it.at} />`, why(it), memory(it.child), count(it.child.calls), task(it.child)]} />
   </section>`;
 }
 

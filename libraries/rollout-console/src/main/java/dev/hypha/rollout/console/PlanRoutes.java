@@ -81,7 +81,12 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
             Map<String, Integer> tasks,
             List<String> warnings) {}
 
-    record PlanOrder(Optional<List<String>> tenants, Optional<Boolean> afresh, Optional<Boolean> overwrite) {}
+    /// @param wave the order is refused unless this wave waits for an approval
+    record PlanOrder(
+            Optional<List<String>> tenants,
+            Optional<Boolean> afresh,
+            Optional<Boolean> overwrite,
+            Optional<Integer> wave) {}
 
     record OrderAccepted(List<String> tenants) {}
 
@@ -227,6 +232,9 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
                         throw ApiException.Kind.INVALID.because(
                                 "tenants is empty; name some, or leave it out to mean all");
                     }
+                    if (order.wave().isPresent()) {
+                        requireWaiting(request, order.wave().get());
+                    }
                     Rollout rollout = as(request)
                             .find(request.path("id"))
                             .by(request.user().identity().toString())
@@ -240,6 +248,15 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
                                     + Finding.text(accepted.size(), "task") + " in");
                     return new OrderAccepted(accepted);
                 }));
+    }
+
+    /// Keeps the approval of a wave that has been approved meanwhile from starting the next one.
+    private void requireWaiting(ApiRequest request, int wave) throws InterruptedException {
+        if (seenBy(request).find(request.path("id")).status().tasks().stream()
+                .noneMatch(task -> task.wave() == wave && task.orders().contains("approve"))) {
+            throw ApiException.Kind.CONFLICT.because(
+                    "wave " + wave + " does not wait for an approval; see the plan for the one that does");
+        }
     }
 
     private PlanSummary forget(ApiRequest request) throws InterruptedException {

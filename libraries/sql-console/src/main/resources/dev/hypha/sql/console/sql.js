@@ -13,22 +13,26 @@ const BARS_MAX = 30;
 const COMPACT = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 2 });
 
 const text = (value) => (typeof value === "string" ? value : JSON.stringify(value));
-const cell = (value) => (value === null ? html`<span class="muted">NULL</span>` : text(value));
-const quoted = (name) => (/^[a-z_][a-z0-9_]*$/.test(name) ? name : `"${name.replaceAll('"', '""')}"`);
+const cell = (value) => (value === null ? html`<span class="muted">NULL</span>` : html`<span class="spaces">${text(value)}</span>`);
+const quoted = (name, mark) => mark + name.replaceAll(mark, mark + mark) + mark;
 const cancel = (id) => post("sql/cancel", { id });
 
 export default function Sql() {
   const editor = useRef();
   const current = useRef();
   const [{ id, answer, error }, setState] = useState({});
-  useEffect(() => () => current.current && cancel(current.current).catch(() => {}), []);
+  const abandon = () => void (current.current && cancel(current.current.id).catch(() => {}));
+  useEffect(() => abandon, []);
 
+  /** Replaces a query that still runs, whose rows would otherwise appear below the text of this one. */
   async function run(query) {
-    if (current.current) return;
+    if (current.current?.query === query) return;
+    abandon();
     editor.current.value = query;
-    current.current = crypto.getRandomValues(new Uint32Array(2)).join("-");
-    setState({ id: current.current });
-    const next = await post("sql", { query, id: current.current }).then((answer) => ({ answer }), (error) => ({ error }));
+    const own = (current.current = { query, id: crypto.getRandomValues(new Uint32Array(2)).join("-") });
+    setState({ id: own.id });
+    const next = await post("sql", own).then((answer) => ({ answer }), (error) => ({ error }));
+    if (current.current !== own) return;
     current.current = null;
     setState(next);
   }
@@ -47,7 +51,7 @@ export default function Sql() {
             onKeyDown=${(event) => event.key === "Enter" && (event.ctrlKey || event.metaKey) && submit(event)} />
         </label>
         <div class="row">
-          <button aria-disabled=${Boolean(id)}>Run</button>
+          <button>Run</button>
           ${Object.entries(EXAMPLES).map(([title, query]) => html`<a key=${title} href="#/sql" onClick=${() => run(query)}>${title}</a>`)}
         </div>
       </form>
@@ -139,12 +143,14 @@ function Tables({ run }) {
   return html`<section>
     <h2>Tables</h2>
     <${Notice} tone="bad">${error?.message}<//>
+    ${answer?.missing.map((it) => html`<${Notice}>The tables of ${it.source} are missing: ${it.reason}<//>`)}
+    ${answer?.truncated && html`<${Notice}>These are only the first ${count(answer.rows.length)} tables. Query <code>tables</code> for others.<//>`}
     ${!answer && !error && html`<progress aria-label="Loading" />`}
     <${Table} label="Tables" rows=${answer?.rows ?? []} columns=${["Table", "Rows", "Columns"]}
       cells=${([name, , description]) => [
-        link(name, `select * from ${quoted(name)} limit 100`),
+        link(name, `select * from ${quoted(name, '"')} limit 100`),
         description,
-        link("describe", `select name, type, guessed from columns where table_name = '${name}'`),
+        link("describe", `select name, type, guessed from columns where table_name = ${quoted(name, "'")}`),
       ]} />
   </section>`;
 }

@@ -5,6 +5,8 @@ import dev.hypha.console.spi.Finding.Severity;
 import dev.hypha.stream.StreamStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 
 /// The latest status of a stream, and what the console concludes from earlier ones.
@@ -20,6 +22,16 @@ record ObservedStream(StreamStatus status, Instant moved, Optional<Instant> reco
 
     static ObservedStream first(StreamStatus status, Instant now) {
         return new ObservedStream(status, now, Optional.empty());
+    }
+
+    /// A stream that had failed before the console saw it. The last line of its log tells when.
+    static ObservedStream foundFailed(StreamStatus status, List<String> log, Instant now) {
+        try {
+            return first(
+                    status, log.isEmpty() ? now : Instant.parse(log.getLast().split(" ", 2)[0]));
+        } catch (DateTimeParseException e) {
+            return first(status, now);
+        }
     }
 
     ObservedStream then(StreamStatus next, Instant now) {

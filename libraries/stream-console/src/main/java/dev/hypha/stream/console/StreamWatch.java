@@ -8,6 +8,7 @@ import dev.hypha.core.TaskQuery;
 import dev.hypha.jobs.internal.MasterWatch;
 import dev.hypha.stream.OwnedStream;
 import dev.hypha.stream.StreamCluster;
+import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamStatus;
 import dev.hypha.stream.SubmittedStream;
 import java.time.Duration;
@@ -59,7 +60,26 @@ final class StreamWatch implements MasterWatch.Source {
 
     @Override
     public void refresh(long askedNanos) throws InterruptedException {
-        listing.jobsWithOwners().forEach(status -> record(status, askedNanos));
+        for (OwnedStream job : listing.jobsWithOwners()) {
+            StreamStatus status = job.status();
+            if (status.state() == StreamStatus.State.FAILED
+                    && copy.job(status.id()).isEmpty()) {
+                Entry first =
+                        new Entry(ObservedStream.foundFailed(status, log(status.id()), Instant.now()), job.owner());
+                copy.record(status.id(), askedNanos, known -> known.orElse(first));
+            } else {
+                record(job, askedNanos);
+            }
+        }
+    }
+
+    /// Empty if it cannot be read, which must not keep the other streams from being listed.
+    private List<String> log(String id) throws InterruptedException {
+        try {
+            return find(id).log(0).lines();
+        } catch (StreamException | ApiException e) {
+            return List.of();
+        }
     }
 
     /// Records a status, unless the answer to a later question is known.

@@ -1,6 +1,6 @@
 import {
-  html, useApi, useState, post, count, date, duration, recoveries,
-  Action, Badge, Facts, Flow, Form, JobActions, Loaded, Notice, Table,
+  html, useApi, useState, post, count, duration, recoveries,
+  Action, Badge, Facts, Flow, Form, JobActions, Loaded, Notice, Table, Time,
 } from "hypha";
 
 export const example = `name: views
@@ -10,6 +10,7 @@ sinks: {counts: {type: files, path: /data/counts}}
 `;
 
 export const route = "streams";
+export const filters = true;
 export const place = (id) => `jobs/streams/${id}`;
 export const claims = async (file) => (await post("job-kind", file)).kind === "stream";
 
@@ -19,7 +20,7 @@ export function cells(job) {
   return [progress, checkpoint(job), recoveries(job)];
 }
 
-const perSecond = (rate) => `${count(rate < 10 ? rate : Math.round(rate))}/s`;
+const perSecond = (rate) => (rate > 0 && rate < 0.1 ? "under 0.1/s" : `${count(rate < 10 ? rate : Math.round(rate))}/s`);
 
 /** Event times are in UTC, as in the explanations. They are not parsed, because events can have any year. */
 const eventTime = (instant) => instant.replace("T", " ").replace(/(\.\d+)?Z/, " UTC");
@@ -56,7 +57,7 @@ function Summary({ url, job }) {
       Workers: job.workers.join(", "),
       Driver: job.driver && `number ${job.attempt} on ${job.driver}`,
       Owner: job.owner,
-      Submitted: date(job.submitted),
+      Submitted: html`<${Time} of=${job.submitted} />`,
       Id: job.id,
     }} />
     <${JobActions} url=${url} state=${job.state} warning="End the job ${job.name}? Its open windows give no results until it is resumed." />

@@ -1,6 +1,7 @@
 package dev.hypha.stream.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.console.spi.Finding;
 import dev.hypha.stream.Delivery;
@@ -60,6 +61,21 @@ class ObservedStreamTest {
     void aNewDriverIsUnusualUnlessTheStreamWasResumed() {
         assertEquals("The job v has replaced its workers", finding(State.RUNNING, status(State.RUNNING, 2, 6), 31));
         assertEquals("", finding(State.PAUSED, status(State.RUNNING, 2, 5), 31));
+    }
+
+    @Test
+    void aNewConsoleDoesNotReportAnOldFailure() {
+        StreamStatus failed = status(State.FAILED, 1, 5);
+        List<String> log = List.of(at(0) + " submitted", at(20) + " failed");
+        Instant now = at(86_420);
+
+        assertEquals(
+                Optional.empty(), ObservedStream.foundFailed(failed, log, now).finding(now));
+        assertTrue(
+                ObservedStream.foundFailed(failed, log, now).finding(at(86_419)).isPresent());
+        assertTrue(ObservedStream.foundFailed(failed, List.of("no time"), now)
+                .finding(now)
+                .isPresent());
     }
 
     @Test

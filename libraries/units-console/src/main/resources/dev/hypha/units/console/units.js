@@ -1,4 +1,4 @@
-import { html, useApi, useState, post, withQuery, count, date, duration, Badge, Empty, Facts, Form, Loaded, Table } from "hypha";
+import { html, useApi, useRef, useState, post, withQuery, count, duration, Badge, Empty, Facts, Form, Loaded, Notice, Table, Time } from "hypha";
 
 const TONES = { loaded: "good", failed: "bad", fetching: "warn" };
 const sum = (nodes, field) => count(nodes.reduce((all, node) => all + node[field], 0));
@@ -8,7 +8,10 @@ export default function Units({ query }) {
   const units = useApi("units");
   return query.version
     ? html`<h1>${query.version}</h1>
-      <${Loaded} from=${units}>${({ versions }) => html`<${Version} of=${versions.find((it) => it.version === query.version)} />`}<//>`
+      <${Loaded} from=${units}>${({ versions, missing }) => html`
+        <${Missing} of=${missing} />
+        <${Version} key=${query.version} now=${versions.find((it) => it.version === query.version)} />`}
+      <//>`
     : html`<h1>Code and values</h1>
       <section><h2>Units</h2><${Loaded} from=${units}>${(list) => html`<${Versions} ...${list} />`}<//></section>
       <${Values} />`;
@@ -22,7 +25,7 @@ function Versions({ versions, warnings, workersWithoutUnits, missing }) {
       cells=${(it) => [
         html`<a href="#/${withQuery("units", { version: it.version })}">${it.version}</a> ${it.active && html`<${Badge} state="active" tone="good" />`}`,
         it.kind,
-        date(it.deployed),
+        html`<${Time} of=${it.deployed} />`,
         [...Map.groupBy(it.nodes, (node) => node.state)].map(([state, nodes]) => `${nodes.length} ${state}`).join(", "),
         sum(it.nodes, "running"),
         sum(it.nodes, "calls"),
@@ -33,11 +36,21 @@ function Versions({ versions, warnings, workersWithoutUnits, missing }) {
     <${Missing} of=${missing} />`;
 }
 
-function Version({ of }) {
-  if (!of) return html`<section><${Empty} title="No worker has this version"><a href="#/units">Show all</a>.<//></section>`;
+/** A version that the workers no longer report stays on the screen, with what the user has typed. */
+function Version({ now }) {
+  const last = useRef();
+  const of = (last.current = now ?? last.current);
+  if (!of) return html`<section><${Empty} title="No worker that answers has this version"><a href="#/units">Show all</a>.<//></section>`;
   return html`
+    <${Notice}>${!now && "No worker that answers has this version any more. This is its last known state."}<//>
     <section>
-      <${Facts} of=${{ Kind: of.kind, Active: of.active ? "yes" : "no", Deployed: date(of.deployed), Bytes: count(of.bytes), "SHA-256": of.hash.slice(0, 16) }} />
+      <${Facts} of=${{
+        Kind: of.kind,
+        Active: of.active ? "yes" : "no",
+        Deployed: html`<${Time} of=${of.deployed} />`,
+        Bytes: count(of.bytes),
+        "SHA-256": of.hash,
+      }} />
     </section>
     <section>
       <h2>Workers</h2>
@@ -54,12 +67,18 @@ function Version({ of }) {
 
 function Try({ module, exports }) {
   const [answer, setAnswer] = useState();
+  async function call(fields) {
+    setAnswer(); // or it would pass for the answer to a call that is refused
+    setAnswer(await post("wasm", { module, export: fields.export, input: fields.input ?? "" }));
+  }
   return html`
-    <${Form} button="Call" send=${async (fields) => setAnswer(await post("wasm", { module, export: fields.export, input: fields.input ?? "" }))}>
-      <label>Export <select name="export">${exports.map((it) => html`<option key=${it}>${it}</option>`)}</select></label>
+    <${Form} button="Call" send=${call}>
+      <label>Export <select name="export">${exports.map((it) => html`<option key=${it} value=${it}>${it}</option>`)}</select></label>
       <label>Input <input name="input" /></label>
     <//>
-    ${answer && html`<pre tabindex="0">${answer.failure ?? answer.output ?? `In Base64: ${answer.outputBase64}`}</pre>`}`;
+    <${Notice} tone="bad">${answer?.failure}<//>
+    ${answer?.output === "" && html`<p class="muted">The output is empty.</p>`}
+    ${(answer?.output || answer?.outputBase64) && html`<pre tabindex="0">${answer.output ?? `In Base64: ${answer.outputBase64}`}</pre>`}`;
 }
 
 function Values() {
@@ -72,7 +91,7 @@ function Values() {
         columns=${["Value", "Kind", "Bytes", "Owner", "Kept on", "Also on", "Ends in"]}
         cells=${(all) => [all[0].value, all[0].file ? "file" : "value", count(all[0].bytes), all[0].owner,
           ...[true, false].map((kept) => all.filter((it) => it.kept === kept).map((it) => it.node).join(", ")),
-          duration(all[0].remainingSeconds)]} />
+          duration(Math.max(...all.map((it) => it.remainingSeconds)))]} />
       <${Missing} of=${missing} />`}
     <//>
   </section>`;

@@ -3,6 +3,7 @@ package dev.hypha.alerts.internal.send;
 import dev.hypha.alerts.internal.watch.Incident;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public record UnmarkedDeliveries(List<Incident> alerts, Map<String, String> stor
                 }
             }
         }
-        return owed;
+        return Collections.unmodifiableMap(owed);
     }
 
     private boolean hasMissed(Receiver receiver, int at, Instant now) {

@@ -18,6 +18,7 @@ public record Rules(Duration period, Map<String, Duration> findings, Set<Metric>
             "node-draining",
             "node-cordoned",
             "calls-abandoned",
+            "calls-lost",
             "task-long",
             "versions-differ",
             "code-differs",
