@@ -58,6 +58,10 @@ cluster.
                                have changed.
       --report=FILE          List each call in this file, as JSON Lines.
       --console              Serve the web console while the program runs.
+      --console-port=PORT    The console's port on loopback (default: any free
+                               one).
+      --url=URL              An address under which you reach the console, such
+                               as that of a proxy; repeat for more.
       --on=HOST              The SSH host that has the run, as in ann@login.
                                example.org.
       --on-config=FILE       Reach that host with this file instead of ~/.
@@ -161,6 +165,8 @@ Commands:
   ls, list  Lists the runs with their states and the counts of their calls.
   attach    Shows a run's output from its start to its end, and exits with its
               exit code.
+  console   Prints the address of a run's console, with the token that signs
+              you in.
   stop      Ends a run as Ctrl-C would, which frees its workers, and waits for
               that.
   again     Starts a new run with the code, options and arguments of one that

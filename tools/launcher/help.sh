@@ -228,6 +228,8 @@ batches in turns with the jars of a release, such as 19e2b4a; that SYSTEM is hyp
               six algorithms, against one thread over arrays; a GRAPH is rmat-SCALE, or a file with two ids a line
   graph-job [GRAPH...]
               reading, PageRank and writing, against one thread with a hand-written parser
+  graph-texts [SCALE]
+              that job with text ids of 20 bytes, against numbers
   graph-checkpoints [DIRECTORY [SCALE...]]
               a graph job with checkpoints on a disk, against the same without
   graph-processes DIRECTORY GRAPH...

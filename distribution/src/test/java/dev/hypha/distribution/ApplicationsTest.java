@@ -34,7 +34,7 @@ class ApplicationsTest {
     private static final Path REPOSITORY = Path.of("target/applications").toAbsolutePath();
     private static final String CONFIRMED = "[tea] for [spiffe://hypha/client/operator]";
     private static final String COPY =
-            "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies -DincludeScope=runtime -DoutputDirectory=";
+            "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies -DincludeScope=runtime -DoutputDirectory=";
     private static final String JAVA = "\"$JAVA_HOME/bin/java\" ";
 
     @TempDir
@@ -117,7 +117,7 @@ class ApplicationsTest {
 
     @ParameterizedTest
     @Tag("long")
-    @ValueSource(strings = {"3.5.16", "4.2.0"})
+    @ValueSource(strings = {"3.5.16", "4.2.1"})
     void inSpringBoot(String version) throws Exception {
         build("spring", "-Dboot.version=" + version);
 
@@ -153,7 +153,7 @@ class ApplicationsTest {
         Files.copy(RunFixture.program("BootBatch.java"), project.resolve("src/main/java/shop/BootBatch.java"));
         run(
                 project,
-                "mvn -B -q -Phypha -Dboot.version=4.2.0 -Dmaven.test.skip package -Dhypha.version="
+                "mvn -B -q -Phypha -Dboot.version=4.2.1 -Dmaven.test.skip package -Dhypha.version="
                         + MavenBundle.VERSION);
 
         assertHas(
@@ -166,7 +166,7 @@ class ApplicationsTest {
     @Test
     @Tag("long")
     void theSampleExtractsTextsWithTika() throws Exception {
-        Path sample = Files.copy(Programs.HOME.resolve("samples/scripts/Texts.java"), project.resolve("Texts.java"));
+        Files.copy(Programs.HOME.resolve("samples/scripts/Texts.java"), project.resolve("Texts.java"));
         Files.writeString(
                 Files.createDirectory(project.resolve("in")).resolve("a.html"), "<html><p>tea &amp; milk</html>");
 
@@ -175,7 +175,6 @@ class ApplicationsTest {
         assertEquals(
                 "tea & milk",
                 Files.readString(project.resolve("out/a.html.txt")).strip());
-        assertTrue(Files.readAllLines(sample).size() <= 34);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,28 +69,46 @@ class BucketRunTest extends RunFixture {
     }
 
     @Test
-    @Tag("long")
     void aStoppedRunLeavesNoResultsAndItsRepeatNeedsTheSameStore() throws Exception {
         makeInputs(300);
-        run(join(BATCH, "--detach")).endsWith(0);
-        Await.until(() -> store.count("s3://hypha/tmp") > 0);
+        Path endless = Files.writeString(
+                folder.resolve("Compress.java"),
+                Files.readString(SAMPLE)
+                        .replace(
+                                "pipeline.forEach(",
+                                "var unsaved = runtime.spawn(CompressCalls.gzip(files.getFirst())).join(); pipeline.forEach(")
+                        .replace(
+                                "packed.name()));",
+                                "packed.name())); Thread.sleep(Long.MAX_VALUE); IO.println(unsaved);"));
+        Object[] batch = Stream.of(BATCH)
+                .map(word -> word.equals(SAMPLE) ? endless : word)
+                .toArray();
+        run(join(batch, "--detach", "-Dhypha.files.last-uploads-seconds=30")).endsWith(0);
+        Await.until(() -> store.count("s3://hypha/tmp") > 1);
 
         hypha("runs", "stop", "compress-1").endsWith(0);
 
-        assertEquals(0, store.count("s3://hypha/tmp"));
+        String output = hypha("runs", "attach", "compress-1").endsWith(143);
+        assertFalse(output.contains("Exception") || output.contains("HYP-"), output);
+        assertEquals(0, store.count("s3://hypha/tmp"), output);
         variables.remove("HYPHA_S3_ENDPOINT");
         assertHas(hypha("runs", "again", "compress-1").endsWith(2), "has the variable HYPHA_S3_ENDPOINT");
     }
 
     @Test
     @Tag("long")
-    void aHostGetsTheJarsForBuckets() throws Exception {
+    void aHostGetsTheJarsForABucketThatOnlyTheCodeNames() throws Exception {
         makeInputs(3);
         host("login", "");
+        Path program = Files.writeString(
+                folder.resolve("Compress.java"),
+                Files.readString(SAMPLE)
+                        .replace("arguments[0]", "\"s3://hypha/in\"")
+                        .replace("arguments[1]", "\"s3://hypha/out\""));
         Object[] words =
                 variables.keySet().stream().map(name -> "--env=" + name).toArray();
 
-        run(join(join(BATCH, words), "--on", "login", "--on-config", "ssh_config"))
+        run(join(join(new Object[] {"--workers=1", program}, words), "--on", "login", "--on-config", "ssh_config"))
                 .endsWith(0);
 
         store.assertCompressed(in, "s3://hypha/out");

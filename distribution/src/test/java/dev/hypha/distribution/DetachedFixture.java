@@ -1,9 +1,12 @@
 package dev.hypha.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +40,22 @@ abstract class DetachedFixture extends RunFixture {
                 .findFirst()
                 .orElse(list)
                 .replaceAll(" +", " ");
+    }
+
+    /// Checks that the console of a run shows its first half, and that the run's output lacks the token.
+    ///
+    /// @return the output of `hypha runs console`
+    String assertConsoleShowsHalf(String name, ChildJvm following) throws Exception {
+        ChildJvm asked = runs("console", name);
+        ConsoleApi console = new ConsoleApi(URI.create(asked.awaitGroup("(http://\\S+)")));
+        JsonNode step = console.await("batches/1", it -> it.at("/batch/done").asInt() == 2)
+                .get("batch");
+        assertEquals(
+                List.of(1, 4),
+                List.of(step.get("step").asInt(), step.get("total").asInt()));
+        following.await("for the address of the console: hypha runs console");
+        assertFalse(following.output().contains(console.token()), following::output);
+        return asked.endsWith(0);
     }
 
     /// Checks that a command shows each result once, and ends with an exit code. Returns all its output.

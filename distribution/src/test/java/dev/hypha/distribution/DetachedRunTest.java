@@ -38,11 +38,21 @@ class DetachedRunTest extends DetachedFixture {
     void aRunOutlivesItsCommandAndIsStoppedAndRepeated() throws Exception {
         variables.put("TOKEN", SECRET);
         assertHas(
-                night(3, "--detach", "-o", "json", "--workers=1", "--env", "TOKEN", "-Dpin=" + SECRET + "0")
+                night(
+                                3,
+                                "--detach",
+                                "-o",
+                                "json",
+                                "--console",
+                                "--workers=1",
+                                "--env",
+                                "TOKEN",
+                                "-Dpin=" + SECRET + "0")
                         .endsWith(0),
                 "\"name\" : \"night-1\"");
         ChildJvm attached = runs("attach", "night-1");
         attached.await(HALF);
+        assertConsoleShowsHalf("night-1", attached);
         attached.signal("INT");
         assertHas(attached.endsWith(130), "token of 16, input of 0");
 
@@ -53,7 +63,7 @@ class DetachedRunTest extends DetachedFixture {
                         .map(Network::commandOf)
                         .filter(it -> it.contains(SECRET))
                         .toList());
-        assertEquals("", Programs.attempt("grep", "-rlw", SECRET, folder).output());
+        assertEquals("", Programs.attempt("grep", "-rlsw", SECRET, folder).output());
         assertHas(runs("stop", "night-1").endsWith(0), "night-1 has ended: stopped");
         Await.value(this::processesOfRuns, List::isEmpty);
 

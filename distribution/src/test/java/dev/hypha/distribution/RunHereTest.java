@@ -95,7 +95,8 @@ class RunHereTest extends RunFixture {
     @Test
     void aWorkerAndAProgramWhoseHeapsStayFullEndWithThatReason() throws Exception {
         heap = "-Xmx96m";
-        ChildJvm probe = hypha("run", "--workers", 1, "-J-Xmx48m", PROBE);
+        // Without the grace, a slow machine kills the silent worker before it has said why it is silent.
+        ChildJvm probe = hypha("run", "--workers", 1, "-J-Xmx48m", "--setting", "reconnect-grace=5m", PROBE);
 
         assertHas(ask(probe, "leak"), "Lost");
         probe.await("[worker-1] HYP-RUN-009 the worker ends, as its heap");
@@ -103,6 +104,33 @@ class RunHereTest extends RunFixture {
 
         tell(probe, "leak-here");
         assertHas(probe.endsWith(4), "HYP-RUN-009 the program ends, as its heap", "in a scope");
+    }
+
+    @Test
+    void aGraphJobEndsWithoutAWordAboutPoliciesOrCalls() throws Exception {
+        Files.writeString(folder.resolve("edges"), "1 2\n");
+        Path program = Files.writeString(folder.resolve("Parts.java"), """
+                import dev.hypha.DistributedRuntime;
+                import dev.hypha.graph.*;
+                import java.util.Map;
+
+                public class Parts {
+                    public static void main(String[] arguments) throws Exception {
+                        JobSpec spec = JobSpec.named("parts")
+                                .source("edges", Map.of("path", arguments[0]))
+                                .algorithm("wcc", Map.of())
+                                .build();
+                        try (DistributedRuntime runtime = DistributedRuntime.open()) {
+                            System.out.println(GraphCluster.submit(runtime, spec).join().vertices() + " vertices");
+                        }
+                    }
+                }
+                """);
+
+        String output = run("--workers", 1, program, folder.resolve("edges")).endsWith(0);
+
+        assertHas(output, "2 vertices");
+        assertFalse(output.contains("HYP-AUTH") || output.contains("cut off"), output);
     }
 
     private static String nodesInConsole(ChildJvm run) throws Exception {
@@ -178,5 +206,10 @@ class RunHereTest extends RunFixture {
         assertHas(output, "would start 2 workers on this machine", "2 remembered, 38 would run", "number=3, number=4");
         assertFalse(output.contains("begins"), output);
         assertEquals(40, Files.readAllLines(folder.resolve("calls.jsonl")).size());
+    }
+
+    @Test
+    void theProgramKeepsTheLocksAndRegistersOfItsWorkers() throws Exception {
+        assertHas(run(program("Locked.java")).endsWith(0), "counted 10", "counted 20");
     }
 }

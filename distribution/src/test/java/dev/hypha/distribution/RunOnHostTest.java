@@ -66,6 +66,21 @@ class RunOnHostTest extends DetachedFixture {
 
     @Test
     @Tag("long")
+    void theHostGetsTheConsoleAndTheUserACommandThatForwardsItsPort() throws Exception {
+        SshServer login = host("login", "");
+        ChildJvm run = night(0, "--workers=1", "--console");
+        run.await(HALF);
+
+        assertHas(assertConsoleShowsHalf("night-1", run), "keep this running: ssh -F ssh_config -N -L ", " login");
+
+        dawn();
+        assertWhole(run, 0);
+        assertHas(runs("console", "night-1").endsWith(1), "night-1 has ended");
+        Await.value(login::processes, List::isEmpty);
+    }
+
+    @Test
+    @Tag("long")
     void aPathOfThisMachineGetsAHint() throws Exception {
         SshServer login = host("login", "");
         Files.createDirectory(folder.resolve("photos"));

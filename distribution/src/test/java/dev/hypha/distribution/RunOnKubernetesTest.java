@@ -98,11 +98,10 @@ class RunOnKubernetesTest extends SchedulerSuite {
 
     @Override
     long machines() throws InterruptedException {
-        return user.admin("get", "pods", "--output=jsonpath={.items[*].status.phase}")
-                .replace("Succeeded", "")
-                .strip()
-                .split(" +", -1)
-                .length;
+        return user.admin("get", "pods", "--output=jsonpath={range .items[*]}{.status.phase}{\"\\n\"}{end}")
+                .lines()
+                .filter(phase -> !phase.isBlank() && !phase.equals("Succeeded"))
+                .count();
     }
 
     @Override

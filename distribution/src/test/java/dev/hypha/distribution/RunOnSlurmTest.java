@@ -99,7 +99,7 @@ class RunOnSlurmTest extends SchedulerSuite {
     void hostsWhoseJobEndsDoNotPassHalfOfAProgramsOutputForItsResult() throws Exception {
         Path begun = folder.resolve("begun");
         String script = "trap 'exit 0' TERM; printf first; mkdir " + begun + " && sleep 600; echo ' second'";
-        ChildJvm run = start(1, PAGES, 1, script);
+        ChildJvm run = start(1, "-J-Dhypha.run.signal-delay-millis=5000", PAGES, 1, script);
         Await.until(run::output, () -> Files.exists(begun));
 
         runOnController("scancel", jobs("%i").getFirst());

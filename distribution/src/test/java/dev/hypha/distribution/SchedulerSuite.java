@@ -82,8 +82,10 @@ abstract class SchedulerSuite extends HostsSuite {
 
         errands.await("giving back 1 worker");
         Await.value(this::machines, count -> count == 1);
-        assertEquals(times(1, worker(1)), ask(errands, "selecting !none"));
-        assertEquals(worker(2), ask(errands, "on " + worker(2)));
+        String left = ask(errands, "selecting !none");
+        int kept = left.contains(worker(2)) ? 2 : 1; // either may have been idle first
+        assertEquals(times(1, worker(kept)), left, errands::output);
+        assertEquals(worker(3 - kept), ask(errands, "on " + worker(3 - kept)));
 
         assertFalse(finish(errands).contains("is lost"), errands::output);
         assertNothingIsLeft();

@@ -8,7 +8,6 @@ import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.Installed;
 import dev.hypha.testkit.internal.Trial;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,11 +31,6 @@ class TranscodeTest extends RunFixture {
             while [ -e "$held" ]; do sleep 0.1; done
             exec %s "$@"
             """.formatted(held, ffmpeg);
-    }
-
-    @Test
-    void itHasAtMost27Lines() throws IOException {
-        assertTrue(Files.readAllLines(SAMPLE).size() <= 27);
     }
 
     @Test

@@ -16,11 +16,14 @@ final class ConsoleRows {
             GET /metrics                          no  no  no  yes yes
             GET /events                           no  no  no  yes yes
             GET /timeline                         no  no  no  yes yes
+            GET /batches                          no  no  no  yes yes
+            GET /batches/{id}                     no  no  no  yes yes
             GET /connections                      no  no  no  yes yes
             GET /nodes                            no  no  no  yes yes
             GET /functions                        no  no  no  yes yes
             GET /tasks                            no  no  no  yes yes
             GET /ended-tasks                      no  no  no  yes yes
+            GET /failed-calls                     no  no  no  yes yes
             GET /tasks/{id}                       no  no  yes yes yes
             GET /tasks/{id}/explain               no  no  no  yes yes
             GET /tasks/{id}/logs                  no  no  no  yes yes

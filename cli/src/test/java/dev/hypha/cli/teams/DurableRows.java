@@ -19,6 +19,11 @@ final class DurableRows {
             GET /durable/timeline            no   no   yes  yes  yes
             POST /durable/retry              no   no   yes  no   yes
             POST /durable/cancel             no   no   yes  no   yes
+            POST /durable/selection          no   none yes  none yes
+            POST /durable/retry-all          no   none yes  none yes
+            POST /durable/cancel-all         no   none yes  none yes
+            POST /durable/values             no   no   no   no   no
+            POST /durable/send               no   no   yes  no   yes
             POST /durable/delete             no   no   yes  no   yes
             POST /durable/take-over          no   no   no   no   yes
             POST /durable/signal             no   no   yes  no   yes
@@ -51,8 +56,11 @@ final class DurableRows {
         } else {
             orders.submit(name, TeamFunctionsCalls.pack(), LATER);
         }
-        if (route.endsWith("retry") || route.endsWith("delete")) {
+        if (route.contains("retry") || route.endsWith("delete")) {
             orders.cancel(name);
+        }
+        if (route.endsWith("selection") || route.endsWith("-all")) {
+            return cellOfSelection(route, name, user);
         }
         String input = inputOf(route).replace("NAME", name).replace('\'', '"');
         boolean isBody = input.startsWith("{");
@@ -66,12 +74,29 @@ final class DurableRows {
         };
     }
 
+    /// The order is for what `orders` has selected. `none` is a selection or an order that reaches no call.
+    private String cellOfSelection(String route, String name, String user) throws Exception {
+        String question =
+                "/durable/selection?order=" + (route.contains("retry") ? "retry" : "cancel") + "&prefix=" + name;
+        HttpResponse<String> answer = cluster.ask(route.endsWith("-all") ? "orders" : user, "POST", question, "");
+        if (route.endsWith("-all")) {
+            String token = answer.body().replaceAll("(?s).*(\"selection\"\\s*:\\s*\"[^\"]*\").*", "{$1}");
+            answer = cluster.ask(user, "POST", route, token);
+        }
+        return switch (answer.statusCode()) {
+            case 200 -> answer.body().matches("(?s).*\"(count|done)\"\\s*:\\s*1\\b.*") ? "yes" : "none";
+            case 403 -> "no";
+            default -> answer.body();
+        };
+    }
+
     private static String inputOf(String route) {
         return switch (route) {
             case "/durable" -> "";
             case "/durable/calls" -> "?prefix=NAME";
             case "/durable/call", "/durable/timeline" -> "?id=NAME";
             case "/durable/signal" -> "{'id': 'NAME', 'name': 'approval', 'json': '1'}";
+            case "/durable/send" -> "{'id': 'NAME', 'topic': 'items', 'key': '1', 'json': '1'}";
             case "/durable/pause", "/durable/resume" -> "{'function': 'NAME'}";
             case "/durable/schedule/backfill" ->
                 "{'name': 'NAME', 'from': '2021-01-01T00:00:00Z', 'to': '2021-01-02T00:00:00Z'}";

@@ -29,9 +29,12 @@ final class FunctionRows {
             dev.hypha.cluster.end-task-events no  no  no  yes yes
             dev.hypha.cluster.ended           no  no  no  yes yes
             dev.hypha.cluster.explain         no  no  no  yes yes
+            dev.hypha.cluster.failed-call     no  no  no  yes yes
+            dev.hypha.cluster.failed-calls    no  no  no  yes yes
             dev.hypha.cluster.fan-out         no  no  no  yes yes
             dev.hypha.cluster.find            no  no  no  yes yes
             dev.hypha.cluster.functions       no  no  no  yes yes
+            dev.hypha.cluster.latest-attempts no  no  no  yes yes
             dev.hypha.cluster.limits          no  no  no  yes yes
             dev.hypha.cluster.load            no  no  no  yes yes
             dev.hypha.cluster.names           no  no  no  yes yes
@@ -47,6 +50,7 @@ final class FunctionRows {
             dev.hypha.cluster.tasks           no  no  no  yes yes
             dev.hypha.cluster.timeline        no  no  no  yes yes
             dev.hypha.cluster.totals          no  no  no  yes yes
+            dev.hypha.cluster.unseen-failures no  no  no  yes yes
             dev.hypha.cluster.waits           no  no  no  yes yes
             dev.hypha.cluster.cancel          no  no  no  no  yes
             dev.hypha.cluster.change          no  no  no  no  yes

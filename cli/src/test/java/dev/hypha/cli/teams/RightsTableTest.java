@@ -158,6 +158,9 @@ class RightsTableTest {
         cluster.followGuide(
                 rule("allow", "partner", "functions: [shop.Orders.*]"),
                 rule("allow", "partner", "functions: [shop.Orders.*], signals: ['*'], owners: [self]"),
+                rule("allow", "partner", "functions: [shop.Orders.*], shows: ['*']"),
+                rule("allow", "orders", "functions: [shop.Orders.*], shows: ['*']"),
+                rule("allow", "console", "functions: [shop.Orders.*], shows: ['*']"),
                 rule("allow", "orders", "functions: [shop.Orders.*], permissions: [administer]"),
                 rule("allow", "payroll", "functions: [shop.Payroll.*], permissions: [administer]"));
         for (String row : DurableRows.ROUTES.names()) {

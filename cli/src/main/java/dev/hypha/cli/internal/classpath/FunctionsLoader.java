@@ -89,6 +89,7 @@ public final class FunctionsLoader extends URLClassLoader implements CopyableLoa
     }
 
     private Class<?> defineFrom(String name, JarURLConnection entry, URL origin) throws IOException {
+        entry.setUseCaches(true); // else closing the stream closes the jar, whose manifest is still needed
         byte[] bytes;
         try (InputStream in = entry.getInputStream()) {
             bytes = in.readAllBytes();

@@ -18,6 +18,11 @@ public final class JarOrigin {
         AtomicFiles.replace(fileOf(copy), original.toRealPath().toUri().toASCIIString(), AtomicFiles.USUAL);
     }
 
+    /// Lets them report the place of the copy again.
+    public static void forget(Path copy) throws IOException {
+        Files.deleteIfExists(fileOf(copy));
+    }
+
     /// Gives a further copy the same origin, if the first has one.
     public static void pass(Path copy, Path further) throws IOException {
         if (Files.exists(fileOf(copy))) {

@@ -8,6 +8,7 @@ import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.durable.CallQuery;
+import dev.hypha.durable.CallSearch;
 import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableOperator;
@@ -111,11 +112,15 @@ abstract class DurableCommand extends ClusterCommand {
 
     /// The calls of a query, page by page, up to a number.
     static List<CallStatus> calls(DurableOperator operator, CallQuery query, int most) {
-        CallQuery sized = query.first(Math.min(most, 1_000));
-        DurableOperator.Page page = operator.list(sized);
+        return calls(operator, CallSearch.of(query), most);
+    }
+
+    static List<CallStatus> calls(DurableOperator operator, CallSearch search, int most) {
+        CallQuery sized = search.query().first(Math.min(most, 1_000));
+        DurableOperator.Page page = operator.search(search.with(sized));
         List<CallStatus> calls = new ArrayList<>(page.calls());
         while (calls.size() < most && page.next().isPresent()) {
-            page = operator.list(sized.after(page.next().get()));
+            page = operator.search(search.with(sized.after(page.next().get())));
             calls.addAll(page.calls());
         }
         return calls.subList(0, Math.min(most, calls.size()));

@@ -3,21 +3,16 @@ package dev.hypha.cli.internal.durable;
 import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.durable.CallQuery;
-import dev.hypha.durable.CallState;
-import dev.hypha.durable.CallStatus;
-import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.DurableOperator.Order;
 import dev.hypha.spi.internal.Durations;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,76 +20,8 @@ import picocli.CommandLine.Parameters;
 final class DurableOrders {
     private DurableOrders() {}
 
-    /// An order for some calls. One that is refused does not stop the others.
-    abstract static class ForCalls extends DurableCommand {
-        @Parameters(paramLabel = "ID", arity = "0..*", description = "The ids of the calls.")
-        private List<String> ids = List.of();
-
-        @Option(names = "--failed", description = "All calls that have failed, instead of ids.")
-        private boolean allFailed;
-
-        @Mixin
-        private Filter filter = new Filter();
-
-        private final String done;
-
-        ForCalls(Surroundings surroundings, String done) {
-            super(surroundings);
-            this.done = done;
-        }
-
-        /// Returns false if the call had already ended.
-        abstract boolean give(DurableOperator operator, String id);
-
-        String summary(String calls) {
-            return done + " " + calls;
-        }
-
-        @Override
-        final int run(DurableOperator operator) {
-            if (allFailed != ids.isEmpty()) {
-                throw wrong("give the ids of calls, or --failed");
-            } else if (filter.isGiven() && !allFailed) {
-                throw wrong("--function and --prefix need --failed");
-            }
-            // The list comes first, because a call that fails again would be found again.
-            List<String> chosen = allFailed
-                    ? calls(operator, filter.query().in(CallState.FAILED), Integer.MAX_VALUE).reversed().stream()
-                            .map(CallStatus::id)
-                            .toList()
-                    : ids;
-            List<String> changed = new ArrayList<>();
-            Map<String, String> refused = new LinkedHashMap<>();
-            for (String id : chosen) {
-                attempt(operator, id).ifPresentOrElse(why -> refused.put(id, why), () -> changed.add(id));
-                int count = changed.size() + refused.size();
-                if (count % 1_000 == 0) {
-                    err().println(count + " of " + chosen.size());
-                }
-            }
-            refused.values().forEach(why -> err().println("hypha: " + DisplayText.line(why)));
-            say(
-                    Map.of(done, changed, "refused", refused),
-                    summary(changed.size() == 1 ? changed.getFirst() : changed.size() + " calls"));
-            return refused.isEmpty() ? OK : NOT_WELL;
-        }
-
-        private Optional<String> attempt(DurableOperator operator, String id) {
-            try {
-                return give(operator, id)
-                        ? Optional.empty()
-                        : Optional.of("the call '" + id + "' has already succeeded or been cancelled, or refuses it");
-            } catch (DurableException e) {
-                if (e.kind() == DurableException.Kind.UNAVAILABLE || e.kind() == DurableException.Kind.UNUSABLE) {
-                    throw e;
-                }
-                return Optional.of(String.valueOf(e.getMessage()));
-            }
-        }
-    }
-
     @Command(name = "retry", description = "Runs failed or cancelled calls again. Finished steps do not repeat.")
-    static final class RetryFailed extends ForCalls {
+    static final class RetryFailed extends CallOrders.ForSelection {
         @Option(names = "--force", description = "Also if later steps or compensations may have undone work.")
         private boolean force;
 
@@ -103,6 +30,11 @@ final class DurableOrders {
 
         RetryFailed(Surroundings surroundings) {
             super(surroundings, "retried");
+        }
+
+        @Override
+        Optional<Order> order() {
+            return takesOver ? Optional.empty() : Optional.of(force ? Order.FORCE_RETRY : Order.RETRY);
         }
 
         @Override
@@ -122,7 +54,7 @@ final class DurableOrders {
     @Command(
             name = "take-over",
             description = "Makes you the owner of calls. Their steps and compensations then run with your rights.")
-    static final class TakeOver extends ForCalls {
+    static final class TakeOver extends CallOrders.ForCalls {
         TakeOver(Surroundings surroundings) {
             super(surroundings, "taken");
         }
@@ -140,12 +72,17 @@ final class DurableOrders {
     }
 
     @Command(name = "cancel", description = "Cancels calls and their steps. One that runs may still succeed.")
-    static final class Cancel extends ForCalls {
+    static final class Cancel extends CallOrders.ForSelection {
         @Option(names = "--force", description = "Also after refuseCancel, and without running a waiting parent again.")
         private boolean force;
 
         Cancel(Surroundings surroundings) {
             super(surroundings, "cancelled");
+        }
+
+        @Override
+        Optional<Order> order() {
+            return Optional.of(force ? Order.FORCE_CANCEL : Order.CANCEL);
         }
 
         @Override
@@ -155,7 +92,7 @@ final class DurableOrders {
     }
 
     @Command(name = "delete", description = "Deletes calls that have ended. Their ids can then run again.")
-    static final class Delete extends ForCalls {
+    static final class Delete extends CallOrders.ForCalls {
         Delete(Surroundings surroundings) {
             super(surroundings, "deleted");
         }

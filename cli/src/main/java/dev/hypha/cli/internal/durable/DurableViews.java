@@ -8,13 +8,16 @@ import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.support.Table;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.CallStatus;
+import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,14 +86,7 @@ final class DurableViews {
     @Command(name = "ls", aliases = "list", description = "Lists the calls, the latest first, with why they wait.")
     static final class Listing extends DurableCommand.Reading {
         @Mixin
-        private Filter filter = new Filter();
-
-        @Option(
-                names = "--state",
-                split = ",",
-                paramLabel = "STATE",
-                description = "Only these: delayed, queued, running, waiting, succeeded, failed, cancelled.")
-        private List<CallState> states = List.of();
+        private SearchFilter filter = new SearchFilter();
 
         @Option(names = "--limit", paramLabel = "N", description = "At most so many (default: ${DEFAULT-VALUE}).")
         private int limit = 100;
@@ -104,13 +100,13 @@ final class DurableViews {
             if (limit < 1 || limit > 1_000_000) {
                 throw wrong("--limit must be from 1 to 1000000, was " + limit);
             }
-            List<CallStatus> found = calls(operator, filter.query().in(states.toArray(CallState[]::new)), limit + 1);
+            List<CallStatus> found = calls(operator, filter.search(), limit + 1);
             List<CallStatus> calls = found.subList(0, Math.min(limit, found.size()));
             Map<String, String> owners =
                     operator.owners(calls.stream().map(CallStatus::id).toList());
             print(Map.of("calls", calls, "more", found.size() > limit, "owners", owners), () -> {
                 if (calls.isEmpty()) {
-                    out().println(filter.isGiven() || !states.isEmpty() ? "no durable call fits" : "no durable calls");
+                    out().println(filter.isGiven() ? "no durable call fits" : "no durable calls");
                     return;
                 }
                 Table table = new Table("ID", "FUNCTION", "STATE", "ATTEMPT", "SUBMITTED", "OWNER", "REASON");
@@ -124,7 +120,7 @@ final class DurableViews {
                         DisplayText.line(call.reason())));
                 table.print(out());
                 if (found.size() > limit) {
-                    out().println("There are older ones; raise --limit.");
+                    out().println("There are more; raise --limit.");
                 }
             });
             return OK;
@@ -156,7 +152,7 @@ final class DurableViews {
             print(with(details, "owner", owner), () -> {
                 facts(details, owner).print(out());
                 printSteps(details);
-                printWaits(details.waits());
+                printWaits(details.waits(), operator);
                 details.failure().ifPresent(failure -> {
                     out().println();
                     (failure.code() + " " + failure.message() + "\n" + failure.stackTrace())
@@ -215,18 +211,35 @@ final class DurableViews {
             out().println();
             table.print(out());
             if (details.stepCount() > details.steps().size()) {
-                out().println("and " + (details.stepCount() - details.steps().size()) + " earlier steps");
+                out().println("and " + (details.stepCount() - details.steps().size())
+                        + " earlier steps; 'hypha durable ls --steps-of ID' lists all, the unfinished first");
             }
         }
 
-        private void printWaits(List<DurableOperator.Wait> waits) {
+        /// The names of the waits for the first of several events.
+        private Set<String> firsts(DurableOperator operator) {
+            try {
+                return operator.timeline(id).activities().stream()
+                        .filter(each -> each.kind().equals("first"))
+                        .map(DurableOperator.Activity::name)
+                        .collect(Collectors.toSet());
+            } catch (DurableException e) {
+                if (e.kind() != DurableException.Kind.INVALID) {
+                    throw e;
+                }
+                return Set.of(); // all workers are of a release that has no such waits
+            }
+        }
+
+        private void printWaits(List<DurableOperator.Wait> waits, DurableOperator operator) {
             if (waits.isEmpty()) {
                 return;
             }
+            Set<String> firsts = waits.stream().allMatch(DurableOperator.Wait::signal) ? Set.of() : firsts(operator);
             Table table = new Table("WAIT", "KIND", "UNTIL", "STATE");
             waits.forEach(it -> table.add(
                     it.name(),
-                    it.signal() ? "signal" : "sleep",
+                    it.signal() ? "signal" : firsts.contains(it.name()) ? "first" : "sleep",
                     it.until().map(DurableCommand::time).orElse("-"),
                     it.received() ? "received" : it.over() ? "over" : "waiting"));
             out().println();

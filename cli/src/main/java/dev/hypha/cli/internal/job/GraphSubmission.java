@@ -9,7 +9,6 @@ import dev.hypha.graph.JobResult;
 import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.graph.SubmittedJob;
-import dev.hypha.graph.internal.edges.SourceWarnings;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Locale;
@@ -48,15 +47,14 @@ final class GraphSubmission implements JobCommands.Submission {
         SubmittedJob job = GraphCluster.submit(runtime, spec);
         output.progress(job.id());
         if (options.isDetached()) {
-            JobNotes.of(spec).forEach(this::warnOnce);
+            warnOnce(new SubmittedJob.Log(JobNotes.of(spec), 0));
         } else {
-            follow(job);
-            output.out().println(spec.name() + ": " + text(job.join()));
+            output.out().println(spec.name() + ": " + text(follow(job).resultOrThrow()));
         }
         return true;
     }
 
-    private void follow(SubmittedJob job) throws InterruptedException {
+    private JobStatus follow(SubmittedJob job) throws InterruptedException {
         JobStatus status = job.status();
         String shown = "";
         long logged = 0;
@@ -74,21 +72,19 @@ final class GraphSubmission implements JobCommands.Submission {
             status = job.status();
         }
         showWarnings(job, logged);
+        return status;
     }
 
     /// Prints the warnings in a job's log from a line on, and returns the number of the next line.
     private long showWarnings(SubmittedJob job, long from) throws InterruptedException {
         SubmittedJob.Log log = job.log(from);
-        log.lines().forEach(this::warnOnce);
+        warnOnce(log);
         return log.next();
     }
 
-    /// Prints a line if it is a warning about a graph's files. Each driver of a job repeats those.
-    private void warnOnce(String line) {
-        int start = line.indexOf(SourceWarnings.CODE);
-        if (start >= 0 && warned.add(line.substring(start))) {
-            output.note(line.substring(start));
-        }
+    /// Each driver of a job repeats its warnings.
+    private void warnOnce(SubmittedJob.Log log) {
+        log.warnings().stream().filter(warned::add).forEach(output::note);
     }
 
     /// Describes the outcome of a job.

@@ -67,6 +67,12 @@ final class PolicyTestCommand extends Subcommand {
     private @Nullable String signal;
 
     @Option(
+            names = "--shows",
+            paramLabel = "PART",
+            description = "Asks about seeing the arguments or the result of the function's durable calls.")
+    private @Nullable String shown;
+
+    @Option(
             names = "--step-of",
             paramLabel = "NAME",
             description = "Asks about the call as a step of this workflow's function.")
@@ -135,6 +141,7 @@ final class PolicyTestCommand extends Subcommand {
         AccessDetails details = AccessDetails.NONE;
         details = owner == null ? details : details.ownedBy(List.of(identity("--owner", owner)));
         details = signal == null ? details : details.withSignal(signal);
+        details = shown == null ? details : details.showing(shown);
         details = workflow == null ? details : details.asStepOf(workflow);
         return path == null ? details : details.withPath(path);
     }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Hands a program that is ready to run over to a detached run, here or on the host of `--on`.
-record DetachedStart(RunPlace place, DetachOptions options, RunCache cache, Messages messages) {
+record DetachedStart(RunPlace place, DetachOptions options, ConsoleOptions console, RunCache cache, Messages messages) {
     private static final List<String> JAVA_OPTIONS = List.of(
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
@@ -82,7 +82,7 @@ record DetachedStart(RunPlace place, DetachOptions options, RunCache cache, Mess
 
     private List<Launch.Jar> hyphaForHost(Program program, List<String> words) throws IOException {
         boolean namesBuckets = words.stream().anyMatch(word -> word.matches("(?is).*(s3://|HYPHA_S3_).*"));
-        return CommandJars.with(program, namesBuckets, cache).entrySet().stream()
+        return CommandJars.with(program, namesBuckets, console.isWanted(), cache).entrySet().stream()
                 .map(each -> new Launch.Jar(each.getKey().toString(), Optional.of(each.getValue())))
                 .toList();
     }

@@ -4,7 +4,9 @@ import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.cli.internal.run.check.UnsentState;
 import dev.hypha.cli.internal.run.description.RunDescription;
+import dev.hypha.cli.internal.run.detached.ConsoleAccess;
 import dev.hypha.cli.internal.run.detached.DetachedRun;
+import dev.hypha.cli.internal.run.detached.RunPlace;
 import dev.hypha.cli.internal.run.program.MainMethod;
 import dev.hypha.cli.internal.run.program.Program;
 import dev.hypha.cli.internal.run.program.RunCache;
@@ -13,21 +15,17 @@ import dev.hypha.cli.internal.run.report.DryRun;
 import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.Summary;
 import dev.hypha.cli.internal.run.worker.RunLog;
-import dev.hypha.cli.internal.run.worker.RunPolicy;
 import dev.hypha.cli.internal.run.workers.DryWorkers;
 import dev.hypha.cli.internal.run.workers.Workers;
 import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cluster.ClusterRuntime;
-import dev.hypha.console.Console;
-import dev.hypha.console.Tokens;
+import dev.hypha.core.internal.bridge.BatchBoard;
 import dev.hypha.core.internal.bridge.FullHeapExit;
-import dev.hypha.security.SpiffeId;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.internal.JvmDefaults;
 import dev.hypha.spi.internal.Launcher;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,28 +55,38 @@ final class Run extends Launcher {
     private final Summary summary = new Summary();
     private final Optional<CallReport> report;
     private final Optional<DryRun> dryRun;
+    private final ConsoleOptions console;
+    private final RunPlace place;
+    private final Optional<BatchBoard> batches;
     private final Map<String, Set<Long>> programHashes = new ConcurrentHashMap<>();
     private final List<RuntimeListener> listeners = new ArrayList<>(List.of(summary));
     private final Set<NodeId> clients = ConcurrentHashMap.newKeySet();
+    private final RecentClients shownClients = new RecentClients();
     private final String defaultsAtStart = JvmDefaults.text();
     private volatile boolean wasOpened;
     private volatile boolean hasReturned;
 
-    Run(RunDescription description, Workers workers, Optional<CallReport> report, RunCache cache, Messages messages) {
+    /// Where a run says what happens.
+    record Outputs(Messages messages, Optional<CallReport> report, ConsoleOptions console, RunPlace place) {}
+
+    Run(RunDescription description, Workers workers, Outputs outputs, RunCache cache) {
         this.description = description;
         this.program = description.program();
-        this.report = report;
+        messages = outputs.messages;
+        report = outputs.report;
         report.ifPresent(listeners::add);
+        console = outputs.console;
+        place = outputs.place;
+        batches = console.isWanted() ? Optional.of(new BatchBoard()) : Optional.empty();
+        batches.ifPresent(listeners::add);
         dryRun = workers instanceof DryWorkers ? Optional.of(new DryRun()) : Optional.empty();
         dryRun.ifPresent(listeners::add);
         listeners.add(new UnsentState(program.jars(), cache, name -> !sendsVariable(name), messages));
         this.workers = workers;
-        this.messages = messages;
     }
 
     /// Returns the program's exit code, unless the program exits by itself.
-    int execute(List<String> arguments, boolean withConsole, Optional<DetachedRun> detached)
-            throws IOException, InterruptedException {
+    int execute(List<String> arguments, Optional<DetachedRun> detached) throws IOException, InterruptedException {
         MainMethod main = MainMethod.of(program);
         Thread command = Thread.currentThread();
         new ProgramJvm(messages).afterShutdownHooks(() -> {
@@ -89,15 +97,20 @@ final class Run extends Launcher {
         program.install();
         RunLog.adopt(program.jars());
         workers.start(description, listeners);
-        if (withConsole) {
-            serveConsole();
+        if (console.isWanted()) {
+            serveConsole(detached);
         }
         Launcher.install(this);
-        new FullHeapExit("the program", FULL_HEAP_REMEDY, FULL_HEAP).start();
+        FullHeapExit fullHeap = new FullHeapExit("the program", FULL_HEAP_REMEDY, FULL_HEAP);
+        fullHeap.start();
         summary.begin();
         detached.ifPresent(it -> it.showProgress(summary::headline));
         dryRun.ifPresent(it -> it.watch(() -> System.exit(0)));
-        hasReturned = main.run(arguments);
+        try {
+            hasReturned = main.run(arguments);
+        } catch (OutOfMemoryError e) { // of this thread, so the program's objects outlast its main method
+            fullHeap.exit();
+        }
         return hasReturned ? 0 : 1;
     }
 
@@ -109,8 +122,11 @@ final class Run extends Launcher {
         @Nullable ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(program.classes());
         try {
-            ClusterRuntime client = ScopedValue.where(OPENING, true).call(() -> workers.connect(program, listeners));
+            ClusterRuntime client = ScopedValue.where(OPENING, true).call(this::connect);
             clients.add(client.self().id());
+            if (console.isWanted()) {
+                shownClients.add(client);
+            }
             return client;
         } finally {
             thread.setContextClassLoader(before);
@@ -197,16 +213,29 @@ final class Run extends Launcher {
         return workers.inheritVariables() || description.workers().variables().containsKey(name);
     }
 
-    /// Its one user has the rights of the run, so the workers' policy alone decides.
-    private void serveConsole() {
+    /// The output of a detached run is a log, so the token goes to a file that only its owner can read.
+    private void serveConsole(Optional<DetachedRun> detached) throws IOException {
+        ConsoleAccess access = RunConsole.start(connect(), shownClients, console);
+        if (detached.isPresent()) {
+            detached.get().noteConsole(access);
+            messages.say(place.consoleHint(detached.get().name()));
+        } else {
+            messages.say(access.sentence());
+        }
+    }
+
+    private ClusterRuntime connect() {
         ClusterRuntime client = workers.connect(program, listeners);
-        String token = Tokens.random();
-        Console console = Console.builder(client)
-                .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .token(client.security().self().map(SpiffeId::name).orElse("operator"), token)
-                .policy(RunPolicy::get)
-                .start();
-        messages.say("the console is at " + console.address() + "#token=" + token);
+        batches.ifPresent(NodeBridge.of(client)::showBatches);
+        return client;
+    }
+
+    private static void showLastFigures(BatchBoard board) {
+        try {
+            board.endProgram();
+        } catch (InterruptedException e) {
+            // Only the wait is cut short. The workers must still be ended, so the flag stays clear.
+        }
     }
 
     /// Ending the workers fails their calls. A program that is still running, as after Ctrl-C, would take these for the
@@ -214,6 +243,7 @@ final class Run extends Launcher {
     private void end(boolean isProgramOver) {
         Optional<String> beforeEnd = summary.text();
         boolean isComplete = isProgramOver && hasReturned;
+        batches.filter(_ -> isProgramOver).ifPresent(Run::showLastFigures);
         if (isComplete) {
             workers.end(true);
         }

@@ -84,8 +84,8 @@ final class RunCommand extends Subcommand {
     @Option(names = "--report", paramLabel = "FILE", description = "List each call in this file, as JSON Lines.")
     private @Nullable Path report;
 
-    @Option(names = "--console", description = "Serve the web console while the program runs.")
-    private boolean console;
+    @Mixin
+    private ConsoleOptions console = new ConsoleOptions();
 
     @Mixin
     private RunPlace place = new RunPlace();
@@ -152,14 +152,16 @@ final class RunCommand extends Subcommand {
         if (ownWorkers != null && ownWorkers.hasCommonBucket() && SmallArchive.isInUse()) {
             throw wrong(SmallArchive.lacks("buckets"));
         }
-        if (console || cluster != null) {
-            String part = console ? "--console" : "runs on a running cluster";
-            if (place.host().isPresent()) {
-                throw wrong("--on sends the small archive, which lacks " + part
-                        + "; install the full one on that host, and use --detach there");
-            } else if (SmallArchive.isInUse()) {
-                throw wrong(SmallArchive.lacks(part));
-            }
+        try {
+            console.check();
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+        if (cluster != null && place.host().isPresent()) {
+            throw wrong("--on sends the small archive, which lacks runs on a running cluster; install the full one on"
+                    + " that host, and use --detach there");
+        } else if ((console.isWanted() || cluster != null) && SmallArchive.isInUse()) {
+            throw wrong(SmallArchive.lacks(console.isWanted() ? "--console" : "runs on a running cluster"));
         }
     }
 
@@ -171,13 +173,10 @@ final class RunCommand extends Subcommand {
         Workers workers = chooseWorkers(cache, messages);
         Program program = detached.isPresent() ? detached.get().program() : readProgram(cache);
         RunDescription description = RunDescription.of(program, enter(program, messages), forWorkers);
-        Run run = new Run(
-                description,
-                workers,
-                Optional.ofNullable(report).map(file -> CallReport.open(file, messages)),
-                cache,
-                messages);
-        return run.execute(ProgramWords.split(words).arguments(), console, detached);
+        Run.Outputs outputs = new Run.Outputs(
+                messages, Optional.ofNullable(report).map(file -> CallReport.open(file, messages)), console, place);
+        Run run = new Run(description, workers, outputs, cache);
+        return run.execute(ProgramWords.split(words).arguments(), detached);
     }
 
     private int handOver(RunDescription.ForWorkers forWorkers, RunCache cache, Messages messages)
@@ -185,7 +184,7 @@ final class RunCommand extends Subcommand {
         try (Runs runs = openRuns(messages)) {
             Program program = readProgram(cache);
             var _ = MainMethod.of(program);
-            DetachedStart start = new DetachedStart(place, detachOptions, cache, messages);
+            DetachedStart start = new DetachedStart(place, detachOptions, console, cache, messages);
             Launch launch = runs.receive(start.describe(commandLine(), program, forWorkers));
             Follower.Start started = () -> start.start(
                     runs,

@@ -17,6 +17,7 @@ public final class RunsGroup implements CommandGroup {
                         .add("ls", _ -> new ListCommand(surroundings))
                         .alias("list", "ls")
                         .add("attach", _ -> new AttachCommand(surroundings))
+                        .add("console", _ -> new ConsoleCommand(surroundings))
                         .add("stop", _ -> new StopCommand(surroundings))
                         .add("again", _ -> new AgainCommand(surroundings))
                         .add("rm", _ -> new RemoveCommand(surroundings))

@@ -69,11 +69,11 @@ final class QueryPrinter {
 
     /// Errors quote files and other nodes, which must not control the terminal. Blanks stay, for the mark of a place.
     private static String harmless(String line) {
-        return line.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+        return line.replace('\t', ' ').replaceAll("[\\p{Cc}\\p{Cf}]", "?");
     }
 
     private void show(Progress progress) {
-        if (System.nanoTime() - shownNanos >= PROGRESS_NANOS) {
+        if (!progress.message().isEmpty() && System.nanoTime() - shownNanos >= PROGRESS_NANOS) {
             shownNanos = System.nanoTime();
             err.println("hypha: " + DisplayText.line(progress.message())
                     + (progress.done() > 0 && progress.total() > 0

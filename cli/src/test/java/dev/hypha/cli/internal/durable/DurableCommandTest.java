@@ -64,6 +64,22 @@ class DurableCommandTest {
         assertSaid(0, cluster.as("viewer", "durable", "timeline", "till"), "tip/a", "unread", "refused", "replied");
     }
 
+    private void assertFoundAndSelected(LiveCluster cluster, Submitted<String> second) throws Exception {
+        assertSaid(0, cluster.as("viewer", "durable", "ls", "--steps-of=order/2", "--since=1h"), "/check");
+        assertSaid(0, cluster.as("viewer", "durable", "ls", "--until=1h"), "no durable call fits");
+        assertSaid(2, cluster.as("viewer", "durable", "ls", "--since=today"), "neither an age");
+        assertSaid(1, cluster.as("viewer", "durable", "retry", "--failed"), "retried 0 calls", "HYP-AUTH-001");
+        String file = folder.resolve("selection").toString();
+        assertSaid(
+                0,
+                cluster.as("admin", "durable", "retry", "--failed", "--failure=ORDER 2", "--save-selection", file),
+                "selected 1 call;");
+        assertSaid(1, cluster.as("admin", "durable", "cancel", "--selection", file), "made for the order retry");
+        assertSaid(0, cluster.as("admin", "durable", "retry", "--selection", file), "retried order/2");
+        second.outcome();
+        assertSaid(0, cluster.as("admin", "durable", "retry", "--selection", file), "retried 0 calls; skipped 1");
+    }
+
     private static void assertSaid(int code, Said said, String... parts) {
         assertEquals(code, said.code(), said::toString);
         for (String part : parts) {
@@ -94,7 +110,7 @@ class DurableCommandTest {
                     0,
                     cluster.as("viewer", "durable", "ls", "--state=failed", "--limit=1"),
                     "order/2",
-                    "There are older ones");
+                    "There are more");
             assertSaid(
                     0,
                     cluster.as("viewer", "durable", "describe", "order/2"),
@@ -104,6 +120,7 @@ class DurableCommandTest {
             assertSaid(1, cluster.as("viewer", "durable", "describe", "order/3"), "there is no durable call 'order/3'");
             assertSaid(1, cluster.as("viewer", "durable", "retry", "order/2"), "retried 0 calls");
             assertSaid(2, cluster.as("admin", "durable", "retry"), "--failed");
+            assertFoundAndSelected(cluster, second);
 
             IS_BROKEN.set(false);
             assertSaid(

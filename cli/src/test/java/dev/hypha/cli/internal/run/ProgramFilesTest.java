@@ -11,6 +11,7 @@ import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
 import java.net.URL;
+import java.net.URLConnection;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -126,6 +127,35 @@ class ProgramFilesTest extends ProgramFixture {
                     .getLocation();
             assertEquals(jar.toRealPath(), Path.of(place.toURI()));
         }
+    }
+
+    @Test
+    void theClassesOfACopyLoadWhenJarsAreNotCached() throws Exception {
+        write("src/shop/cli/Job.java", "package shop.cli; public class Job { void main() {} }");
+        write("src/shop/util/Home.java", "package shop.util; public class Home { String asks = \"getCodeSource\"; }");
+        Program program = read(Files.copy(read(folder.resolve("src")).jars().getFirst(), folder.resolve("shop.jar")));
+
+        URLConnection.setDefaultUseCaches("jar", false); // as servlet containers do
+        try {
+            assertEquals(
+                    "shop.util", program.classes().loadClass("shop.util.Home").getPackageName());
+        } finally {
+            URLConnection.setDefaultUseCaches("jar", true);
+        }
+    }
+
+    @Test
+    @Tag("process")
+    @DisabledOnOs(OS.WINDOWS)
+    void aNamedPipeAmongTheSourcesIsNotOpened() throws Exception {
+        Path sources = write("app/Job.java", "void main() {}").getParent();
+        assertEquals(
+                0,
+                new ProcessBuilder("mkfifo", sources.resolve("pipe").toString())
+                        .start()
+                        .waitFor());
+
+        assertEquals("missing", resource(read(sources), "pipe"));
     }
 
     @Test

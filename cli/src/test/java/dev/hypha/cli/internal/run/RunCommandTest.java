@@ -33,6 +33,9 @@ class RunCommandTest {
             --wrokers 2 A.java                   | Unknown option
             --setting reconnect-grace=x A.java   | reconnect-grace: 'x' is not a duration
             --port 7101 A.java                   | need --ssh
+            --url https://hub.test/ A.java       | need --console
+            --console --url hub.test A.java      | an address looks like https://
+            --console --console-port -1 A.java   | must be 0 to 65535, was -1
             --ssh a --workers 2 A.java           | name a host twice
             --ssh-config c A.java                | needs --ssh
             --ssh @missing A.java                | the list of hosts missing cannot be read

@@ -56,6 +56,15 @@ public final class DetachedRun {
         return launch;
     }
 
+    public String name() {
+        return folder.name();
+    }
+
+    /// Stores the address of the console for `hypha runs console`.
+    public void noteConsole(ConsoleAccess access) throws IOException {
+        folder.noteConsole(access);
+    }
+
     /// The program as it was when the run began.
     public Program program() throws IOException {
         Launch.Code code = launch.code();

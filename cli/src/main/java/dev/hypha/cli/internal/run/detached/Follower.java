@@ -70,6 +70,9 @@ public final class Follower {
             Thread.sleep(LOOK_PERIOD);
             status = runs.status(status.name());
         }
+        if (runs.console(status.name()).isPresent()) {
+            messages.say(place.consoleHint(status.name()));
+        }
         out.println(format.isJson() ? JsonOutput.of(status.json()) : status.name());
         return status.end().filter(end -> end.exitCode() != 0).isPresent()
                 ? follow(status.name(), System.err, System.err)

@@ -77,6 +77,9 @@ public final class HostMain {
             case LIST ->
                 answer.set("runs", runs.list().stream().map(RunStatus::json).toList());
             case STATUS -> answer.set("run", runs.status(name).json());
+            case CONSOLE ->
+                runs.console(name)
+                        .ifPresent(it -> answer.set("console", it.json().fields()));
             case READ -> {
                 Runs.Piece piece = runs.read(name, request.number("position"));
                 byte[] records = piece.records().text().getBytes(ISO_8859_1);

@@ -173,6 +173,12 @@ public final class LocalRuns implements Runs {
         return statusOf(find(name));
     }
 
+    @Override
+    public Optional<ConsoleAccess> console(String name) throws IOException, InterruptedException {
+        RunFolder folder = find(name);
+        return statusOf(folder).end().isPresent() ? Optional.empty() : folder.console();
+    }
+
     /// The ending is read last, because a recorder that is gone may have written it a moment ago.
     private RunStatus statusOf(RunFolder folder) throws IOException, InterruptedException {
         RunFolder.Description description = folder.description();

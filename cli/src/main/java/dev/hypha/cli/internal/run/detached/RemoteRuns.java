@@ -28,6 +28,7 @@ final class RemoteRuns implements Runs {
         MISSING,
         LIST,
         STATUS,
+        CONSOLE,
         READ,
         STOP,
         REMOVE
@@ -93,6 +94,12 @@ final class RemoteRuns implements Runs {
     @Override
     public RunStatus status(String name) throws IOException, InterruptedException {
         return RunStatus.of(ask(request(Request.STATUS, name)).object("run"));
+    }
+
+    @Override
+    public Optional<ConsoleAccess> console(String name) throws IOException, InterruptedException {
+        JsonObject answer = ask(request(Request.CONSOLE, name));
+        return answer.has("console") ? Optional.of(ConsoleAccess.of(answer.object("console"))) : Optional.empty();
     }
 
     @Override

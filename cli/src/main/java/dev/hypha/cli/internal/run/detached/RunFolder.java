@@ -34,6 +34,7 @@ import java.util.Optional;
 /// | `output-N`, `end.json` | the [OutputLog]; the state, the exit code and the time | the recorder |
 /// | `recorder.log` | what the recorder itself prints | the recorder |
 /// | `progress` | one line | the program's JVM |
+/// | `console.json` | the addresses of its console, with the token | the program's JVM |
 record RunFolder(Path path) {
     private static final int FORMAT = 1;
 
@@ -126,6 +127,20 @@ record RunFolder(Path path) {
 
     String progress() throws IOException {
         return read("progress").orElse("");
+    }
+
+    void noteConsole(ConsoleAccess access) throws IOException {
+        write("console.json", access.json().line());
+    }
+
+    Optional<ConsoleAccess> console() throws IOException {
+        Optional<String> text = read("console.json");
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        ConsoleAccess stored = ConsoleAccess.of(JsonObject.parse(text.get()));
+        return Optional.of(new ConsoleAccess(
+                stored.address(), stored.urls(), read("alive").filter(it -> !it.equals(MachineName.get()))));
     }
 
     /// For the recorder, which keeps the result open. On a disk without locks, its signs of life must do.

@@ -53,6 +53,30 @@ public final class RunPlace {
                 + (config == null ? "" : " --on-config " + word(config.toString())) + " " + name;
     }
 
+    /// Stands in for the address of a run's console, which has a token.
+    public String consoleHint(String name) {
+        return "for the address of the console: " + command("console", name);
+    }
+
+    /// The command with which a console's own address works on this machine; empty if it does anyway.
+    public Optional<String> forwardCommand(ConsoleAccess console) {
+        String jump = console.machine().isPresent()
+                ? host().map(it -> " -J " + word(it)).orElse("")
+                : "";
+        return console.machine()
+                .or(this::host)
+                .map(target -> "ssh" + (config == null ? "" : " -F " + word(config.toString())) + jump + " -N -L "
+                        + word(console.forwarding()) + " "
+                        + word(target.matches(".*:\\d+") ? "ssh://" + target : target));
+    }
+
+    /// Says that command, unless the user has named an address that needs none.
+    public Optional<String> forwardAdvice(ConsoleAccess console) {
+        return forwardCommand(console)
+                .filter(_ -> console.urls().isEmpty())
+                .map(command -> "the console listens on another machine; to reach it, keep this running: " + command);
+    }
+
     private static String word(String text) {
         return text.matches("[\\w@:./+-]+") ? text : RemoteShell.quote(text);
     }

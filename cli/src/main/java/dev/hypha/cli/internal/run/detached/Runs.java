@@ -29,6 +29,9 @@ public interface Runs extends AutoCloseable {
 
     RunStatus status(String name) throws IOException, InterruptedException;
 
+    /// Empty if the run has no console, or has not begun, or has ended.
+    Optional<ConsoleAccess> console(String name) throws IOException, InterruptedException;
+
     /// Returns the output from a position on. If there is none yet, it waits for about a second.
     Piece read(String name, long position) throws IOException, InterruptedException;
 

@@ -16,6 +16,8 @@ record Pod(JsonObject json, String container) {
     /// Kubernetes removes a pod well within this time after its last container has ended.
     private static final Duration REMOVAL_MAX = Duration.ofSeconds(10);
 
+    private static final String JOB_FINALIZER = "batch.kubernetes.io/job-tracking";
+
     String name() {
         return json.object("metadata").text("name");
     }
@@ -57,6 +59,12 @@ record Pod(JsonObject json, String container) {
     /// A Job replaces a pod only when all its containers have ended, and its node has said so.
     boolean isCountedByJob() {
         return !List.of("Succeeded", "Failed").contains(status().text("phase"));
+    }
+
+    /// Whether the Job's controller may still take it for running. That removes its finalizer from a pod whose end it
+    /// has seen.
+    boolean isTrackedByJob() {
+        return isCountedByJob() || json.object("metadata").texts("finalizers").contains(JOB_FINALIZER);
     }
 
     /// The time of its deletion is that at which its grace ends.

@@ -70,6 +70,7 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
         fill(worker);
         mountEmptyFolder(spec, worker, "hypha-run", PRIVATE_FOLDER);
         mountEmptyFolder(spec, worker, "hypha-tmp", "/tmp"); // a policy may make the root read-only
+        grantDisk(spec, worker);
         restrict(worker.object("securityContext"), spec.object("securityContext"));
         javaImage.ifPresent(it -> bringJava(it, spec, worker));
         spec.set("restartPolicy", "Never")
@@ -123,11 +124,23 @@ public record PodTemplate(Optional<String> yaml, Optional<String> image, Optiona
         request(resources, "cpu", size.cpus().map(String::valueOf), "1");
         request(resources, "memory", size.memory().map(bytes -> Math.ceilDiv(bytes, 1 << 20) + "Mi"), "2Gi");
         container.append("env", granted(CPUS, resources, "cpu")).append("env", granted(MEMORY, resources, "memory"));
-        if (resources.object("limits").has(DISK_RESOURCE)) {
-            container.append("env", granted(DISK, resources, DISK_RESOURCE));
-        }
         container.append(
                 "env", Map.of("name", "RUN_POD", "valueFrom", Map.of("fieldRef", Map.of("fieldPath", "metadata.uid"))));
+    }
+
+    /// The limit of ephemeral storage covers temporary files, unless these are on a volume such as a claim.
+    private static void grantDisk(JsonObject spec, JsonObject container) {
+        List<String> emptyFolders = spec.objects("volumes").stream()
+                .filter(volume -> volume.has("emptyDir"))
+                .map(volume -> volume.text("name"))
+                .toList();
+        JsonObject resources = container.object("resources");
+        if (resources.object("limits").has(DISK_RESOURCE)
+                && container.objects("volumeMounts").stream()
+                        .anyMatch(each ->
+                                each.text("mountPath").matches("/tmp/?") && emptyFolders.contains(each.text("name")))) {
+            container.append("env", granted(DISK, resources, DISK_RESOURCE));
+        }
     }
 
     private static void mountEmptyFolder(JsonObject spec, JsonObject container, String volume, String path) {

@@ -44,7 +44,10 @@ final class UselessPods {
     int countAndDelete(List<Pod> pods, Kubectl kubectl) throws InterruptedException {
         List<Pod> counted = pods.stream().filter(Pod::isCountedByJob).toList();
         Set<String> names = counted.stream().map(Pod::name).collect(Collectors.toSet());
-        List.of(released, deleted, endedSince.keySet()).forEach(each -> each.retainAll(names));
+        List.of(deleted, endedSince.keySet()).forEach(each -> each.retainAll(names));
+        // A Job that shrinks before it knows of a pod's end deletes its youngest pod, which may have a worker.
+        released.retainAll(
+                pods.stream().filter(Pod::isTrackedByJob).map(Pod::name).collect(Collectors.toSet()));
         Set<String> useless = new HashSet<>(released);
         for (Pod each : counted) {
             if (each.hasEnded() && isLingering(each)) {

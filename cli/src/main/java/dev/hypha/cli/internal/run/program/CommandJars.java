@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ public final class CommandJars {
     private static final List<String> BUCKET_CLASSES =
             List.of("dev/hypha/storage/s3/S3Storage.class", "software/amazon/awssdk/services/sts/StsClient.class");
 
+    private static final String CONSOLE_CLASS = "dev/hypha/console/Console.class";
+
     private CommandJars() {}
 
     /// Those of the small archive, which `command-jars.txt` lists.
@@ -32,10 +35,16 @@ public final class CommandJars {
     /// The same, with those that a program names.
     ///
     /// @param namesBuckets whether its command line does
-    public static Map<Path, String> with(Program program, boolean namesBuckets, RunCache cache) throws IOException {
+    /// @param hasConsole whether the run serves one
+    public static Map<Path, String> with(Program program, boolean namesBuckets, boolean hasConsole, RunCache cache)
+            throws IOException {
         boolean usesBuckets =
                 namesBuckets || JarClasses.hasText(cache.asJar(program.jars().getFirst()), "s3://");
-        return choose(WorkerJars.entriesOf(program, usesBuckets ? BUCKET_CLASSES : List.of(), cache), cache);
+        List<String> classes = new ArrayList<>(usesBuckets ? BUCKET_CLASSES : List.of());
+        if (hasConsole) {
+            classes.add(CONSOLE_CLASS);
+        }
+        return choose(WorkerJars.entriesOf(program, classes, cache), cache);
     }
 
     private static Map<Path, String> choose(List<Path> more, RunCache cache) throws IOException {

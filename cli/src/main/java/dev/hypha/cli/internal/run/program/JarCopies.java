@@ -43,6 +43,8 @@ final class JarCopies {
             Path jar = jars.isEmpty() ? ofProgram(each, mainClass) : ofLibrary(each);
             if (someAsk && !jar.equals(each)) { // it takes a class loader of Hypha's on each worker
                 JarOrigin.note(jar, each);
+            } else if (!jar.equals(each)) {
+                JarOrigin.forget(jar);
             }
             jars.add(jar);
         }

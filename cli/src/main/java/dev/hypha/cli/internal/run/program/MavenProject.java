@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 ///
 /// @param folder an absolute path
 record MavenProject(Path folder, RunCache cache, PrintWriter progress, Map<String, String> environment) {
-    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath";
+    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
 
     /// Each module writes its class path beside its folder of classes, which tells where that is.
     private static final String ENDING = ".hypha-class-path";

@@ -98,10 +98,10 @@ record SourceResources(RunCache cache, PrintWriter warnings) {
     }
 
     /// Returns the bytes, and stops when they are too many.
-    private long collect(Path path, List<Path> files) throws IOException {
+    private long collect(Path path, List<Path> files) {
         if (Files.isRegularFile(path)) {
             files.add(path);
-            return Math.max(FILE_BYTES_MIN, Files.size(path));
+            return Math.max(FILE_BYTES_MIN, path.toFile().length());
         }
         long bytes = 0;
         for (Iterator<Path> all = candidatesIn(path).iterator(); all.hasNext() && bytes <= BYTES_MAX; ) {
@@ -111,6 +111,9 @@ record SourceResources(RunCache cache, PrintWriter warnings) {
     }
 
     private List<Path> candidatesIn(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return List.of(); // opening a named pipe would wait for its writer
+        }
         try (Stream<Path> all = Files.list(folder)) {
             return all.filter(each -> !NO_RESOURCE
                             .matcher(String.valueOf(each.getFileName()))
@@ -119,7 +122,7 @@ record SourceResources(RunCache cache, PrintWriter warnings) {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            return List.of(); // such as a socket, or a folder of another user
+            return List.of(); // such as a folder of another user
         }
     }
 }

@@ -9,6 +9,7 @@ public final class RunPolicy {
             .allow(
                     "members-of-the-run",
                     rule -> rule.principals("*").functions("*").permissions(Permission.values()))
+            .allow("files-of-its-jobs", rule -> rule.principals("*").paths("*"))
             .build();
 
     private RunPolicy() {}

@@ -5,6 +5,7 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.cluster.FencingPolicy;
 import dev.hypha.core.NodeOptions;
+import dev.hypha.core.internal.bridge.CoordinationPlaces;
 import dev.hypha.discovery.Discovery;
 import dev.hypha.security.tls.MutualTls;
 import dev.hypha.security.tls.TlsCredentials;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class WorkerList {
     /// How long a call waits while no worker that may run it is there: enough for a host to boot.
     public static final Duration OUTAGE_MAX = Duration.ofMinutes(10);
+
+    private static final String COORDINATION = "HYPHA_COORDINATION_ALGORITHM";
 
     /// One worker.
     ///
@@ -51,6 +55,11 @@ public final class WorkerList {
                 .discovery(Follower::new)
                 .fencing(FencingPolicy.OFF)
                 .options(NodeOptions.DEFAULT.withPlacementTimeout(outageMax));
+        // A program that names a store for its locks must not get them from its memory.
+        if (Set.of("", "none", "single")
+                .contains(System.getenv().getOrDefault(COORDINATION, "").strip())) {
+            member.coordination(Map.of("algorithm", CoordinationPlaces.IN_PROGRAM));
+        }
         return isOnHosts
                 ? member.connectOnDemand()
                         .transport(security -> new RoutedTransport(

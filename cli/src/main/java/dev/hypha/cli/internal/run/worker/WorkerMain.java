@@ -20,6 +20,7 @@ import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.Launcher;
+import dev.hypha.spi.internal.Libraries;
 import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.transport.Endpoint;
@@ -109,6 +110,7 @@ public final class WorkerMain {
     private volatile Duration grace = Duration.ZERO;
     private volatile Runnable atSignal = () -> {};
     private volatile boolean isEnding;
+    private volatile boolean killsChildren;
 
     private WorkerMain() {}
 
@@ -243,9 +245,10 @@ public final class WorkerMain {
     }
 
     /// The input also ends for a worker that is not ready in time, when its keeper is killed, and without a grace
-    /// at each break.
+    /// at each break. And the worker ends it itself with its children, one of which relays it.
     private void endWithRun() {
         pod.filter(_ -> node.isPresent()
+                        && !killsChildren
                         && grace.isPositive()
                         && ProcessHandle.current().parent().equals(keeper))
                 .ifPresent(PodExit::endJob);
@@ -285,12 +288,15 @@ public final class WorkerMain {
         }
     }
 
-    /// Not a drain, which would hand waiting calls to workers that end too.
+    /// Not a drain, which would hand waiting calls to workers that end too. Calls without a slot are a library's own,
+    /// and some last as long as the node, as the master of jobs does.
     private void awaitDetachedCalls() throws InterruptedException {
+        Libraries libraries = Libraries.find();
         long begun = System.nanoTime();
         while (node.stream()
                 .flatMap(it -> it.tasks().stream())
-                .anyMatch(task -> task.state() != TaskInfo.State.STOPPING)) {
+                .anyMatch(task -> task.state() != TaskInfo.State.STOPPING
+                        && libraries.function(task.function()).needsSlot())) {
             if (System.nanoTime() - begun > FINISH_MAX.toNanos()) {
                 System.err.println("calls still run " + Durations.text(FINISH_MAX)
                         + " after the program, and are cut off; join them");
@@ -366,7 +372,8 @@ public final class WorkerMain {
     }
 
     /// Neither they nor a node that is cut off can delete their files.
-    private static void killChildren() {
+    private void killChildren() {
+        killsChildren = true;
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
         NodeFolder.closeAll();
     }

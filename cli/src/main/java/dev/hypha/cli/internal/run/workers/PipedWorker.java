@@ -8,6 +8,7 @@ import dev.hypha.cli.internal.run.worker.Assignment;
 import dev.hypha.cli.internal.run.worker.Route;
 import dev.hypha.cli.internal.run.worker.WorkerList;
 import dev.hypha.cli.internal.run.worker.WorkerMain;
+import dev.hypha.core.internal.bridge.FullHeapExit;
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.io.IOException;
@@ -16,9 +17,13 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// A worker that is a child of this JVM.
 final class PipedWorker extends WorkerProcess {
+    /// For how long the warning of a full heap explains a silence.
+    private static final Duration COLLECTING_MAX = Duration.ofMinutes(1);
+
     private final Process process;
     private final WorkerOutput output;
     private final PrintWriter input;
@@ -26,6 +31,8 @@ final class PipedWorker extends WorkerProcess {
     private final Thread reader = RunThreads.named("output").unstarted(this::read);
     private final BackgroundLoop heartbeats;
     private volatile boolean wasSilent;
+    private volatile boolean hasFullHeap;
+    private volatile Optional<Long> collectsSince = Optional.empty();
 
     PipedWorker(Process process, WorkerOutput output, WorkerList list) {
         this.process = process;
@@ -83,7 +90,15 @@ final class PipedWorker extends WorkerProcess {
     }
 
     private synchronized void showOutput() {
-        output.show(printed.take());
+        var lines = printed.take();
+        String text = lines.toString();
+        if (text.contains(FullHeapExit.STAYS_FULL)) {
+            hasFullHeap = true;
+        }
+        if (text.contains(FullHeapExit.MOSTLY_COLLECTS)) {
+            collectsSince = Optional.of(System.nanoTime());
+        }
+        output.show(lines);
     }
 
     @Override
@@ -91,6 +106,15 @@ final class PipedWorker extends WorkerProcess {
         int exitCode = process.waitFor();
         reader.join(WorkerMain.LAST_OUTPUT_MAX);
         showOutput();
+        if (exitCode == WorkerMain.FULL_HEAP || (wasSilent && hasFullHeap)) {
+            return causeOf(WorkerMain.FULL_HEAP);
+        }
+        if (wasSilent
+                && collectsSince
+                        .filter(since -> System.nanoTime() - since < COLLECTING_MAX.toNanos())
+                        .isPresent()) {
+            return "HYP-RUN-009 its heap is full, so it has stopped answering, and was killed";
+        }
         return wasSilent
                 ? "it has stopped answering, and was killed; to wait for it instead, add --setting " + Workers.GRACE_KEY
                         + "=5m"

@@ -306,4 +306,9 @@ public final class StartedWorkers implements Workers, Supervisor.Owner {
         group.scheduler().close();
         clients.deleteObjects();
     }
+
+    @Override
+    public void abandon() {
+        clients.deleteObjects();
+    }
 }

@@ -49,7 +49,7 @@ abstract sealed class WorkerProcess permits PipedWorker, KeptWorker {
             case WorkerMain.DESERTED -> "the program was suspended or cut off for too long";
             case WorkerMain.FULL_HEAP -> "its heap stayed full";
             case TERMINATED -> "exit code " + exitCode + ": SIGTERM, as at an eviction, a time limit or a shutdown";
-            case KILLED -> "exit code " + exitCode + ": SIGKILL, as when it takes more than its --memory";
+            case KILLED -> "exit code " + exitCode + ": SIGKILL, as when memory runs out";
             default -> "exit code " + exitCode;
         };
     }

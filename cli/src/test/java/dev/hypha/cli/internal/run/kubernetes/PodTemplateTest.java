@@ -164,4 +164,25 @@ class PodTemplateTest {
                 assertThrows(LaunchException.class, () -> build(yaml, NO_SIZE)).getMessage(),
                 "--pod-template cannot be used");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/tmp", "/data"})
+    void theLimitOfEphemeralStorageDoesNotCoverAClaim(String mountPath) throws InterruptedException {
+        JsonObject pod = build("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: mine}
+                spec:
+                  volumes: [{name: large, persistentVolumeClaim: {claimName: large}}]
+                  containers:
+                    - name: main
+                      resources: {limits: {ephemeral-storage: 1Gi}}
+                      volumeMounts: [{name: large, mountPath: %s}]
+                """.formatted(mountPath), NO_SIZE);
+
+        assertEquals(
+                !mountPath.equals("/tmp"),
+                pod.object("spec").objects("containers").getFirst().objects("env").stream()
+                        .anyMatch(each -> each.text("name").equals(PodTemplate.DISK)));
+    }
 }
