@@ -10,5 +10,5 @@ readonly BIN=${home:+$home/bin/}
 if [[ ! target/test.classpath -nt pom.xml || ! target/test.classpath -nt ../../pom.xml ]]; then
     echo "Compiling the tests (it takes a minute or two, once)" >&2
     (cd ../.. && ./mvnw -q -Dquick -pl :compatibility -am -Dmdep.outputFile=target/test.classpath -Dmdep.regenerateFile \
-        test-compile org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath)
+        test-compile org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath)
 fi

@@ -66,11 +66,11 @@ export async function followByKeys(page, link) {
   await page.keyboard.press("Enter");
 }
 
-/** Serves the console below a path, and returns that address. */
-export async function proxy(path) {
+/** Serves the console below a path, and returns that address. headers replace those of each request. */
+export async function proxy(path, headers = {}) {
   const server = http.createServer((request, response) => {
     if (!request.url.startsWith(path)) return response.writeHead(404).end();
-    const options = { method: request.method, headers: request.headers };
+    const options = { method: request.method, headers: { ...request.headers, ...headers } };
     const onward = http.request(`${address.origin}/${request.url.slice(path.length)}`, options, (answer) =>
       answer.pipe(response.writeHead(answer.statusCode, answer.headers)));
     request.pipe(onward.on("error", () => response.destroy()));

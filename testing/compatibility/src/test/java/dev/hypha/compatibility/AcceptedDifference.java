@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /// It allows one result for each input, so that it hides no later change: the two must be equal with its options, or,
 /// if it has none, today's result must be that of the other release.
 ///
-/// @param upgrading the words of `docs/releases.md` that describe the difference
+/// @param upgrading the words of the [ReleaseNotes] that describe the difference
 /// @param traits those that an input must have
 /// @param refusal if not empty, the code with which the release must have refused it
 /// @param todayWith options of tables or workflows for today's code

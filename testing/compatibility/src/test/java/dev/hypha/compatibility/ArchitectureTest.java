@@ -30,6 +30,7 @@ class ArchitectureTest {
     private static final String SHARED_INTERNALS = """
             # These packages exist to be shared, without becoming an API.
             spi.internal: *
+            spi.internal.progress: *
             yaml.internal: *
             text.internal: graph stream alerts sql-duckdb cli
             security.internal: *
@@ -80,6 +81,14 @@ class ArchitectureTest {
             # The clock of tests, the health of the store, and its schema; and the store for commands that only read.
             durable.internal.DurableHooks: testkit-cluster spring-boot-starter cli
             durable.internal.StoreReader: cli
+
+            # An application's context starts and stops the worker, and owns the schedules that its beans declare.
+            durable.internal.worker.ClaimSwitch: spring-boot-starter
+            durable.internal.ApplicationSchedules: spring-boot-starter
+            core.internal.support.FunctionNames: spring-boot-starter
+
+            # Builders collect the propagators, and a pipeline remakes a value with the context of its first call.
+            core.internal.hosting.Propagators: runtime-local runtime-cluster blobs
 
             # Backups of registers are commands, and no API.
             coordination.internal.backup: cli

@@ -51,6 +51,7 @@ class ExamplesTest {
                                     "dev.hypha.graph",
                                     "dev.hypha.graph.JobSpec",
                                     "dev.hypha.graph.algorithms",
+                                    "dev.hypha.graph.sql",
                                     "dev.hypha.ledger",
                                     "dev.hypha.ledger.host",
                                     "dev.hypha.local",
@@ -159,8 +160,8 @@ class ExamplesTest {
 
     private static boolean isPublished(Path file) {
         String path = ROOT.relativize(file).toString().replace('\\', '/');
-        if (path.equals("docs/spring-boot.md")) {
-            return false; // it needs Spring, so the starter's GuideTest compiles it
+        if (path.matches("docs/(spring-boot|spring-operations|tenants)\\.md")) {
+            return false; // they need Spring, so the starter's GuideTest compiles them
         } else if (LessonsTest.PAGES.contains(path)) {
             return false; // that test runs their examples
         } else if (path.equals("docs/tutorial.md")) {

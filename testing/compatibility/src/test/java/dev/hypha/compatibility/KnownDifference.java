@@ -11,7 +11,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 ///
 /// @param cases their names; a last `*` stands for any rest
 /// @param corrected why the result of those releases was wrong, or
-/// @param upgrading the words of `docs/releases.md` that describe the difference
+/// @param upgrading the words of the [ReleaseNotes] that describe the difference
 /// @param warns if not null, words that the log must have
 /// @param today the result now; null if it is the one that the other releases have recorded
 record KnownDifference(

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.compatibility.ResultsComparison.Release;
-import dev.hypha.testkit.internal.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +33,7 @@ class ReleasedResultsTest {
                         Corpus.today(),
                         releases,
                         KnownDifference.parse(Files.readString(Corpus.FOLDER.resolve("differences.yaml"))),
-                        Files.readString(Checkout.file("docs/releases.md")),
+                        ReleaseNotes.read(),
                         Files.readString(Path.of("target/today.log")))
                 .problems();
 

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /// Compares today's results with those of the releases.
 ///
-/// @param upgrading the text of `docs/releases.md`
+/// @param upgrading the text of the [ReleaseNotes]
 /// @param log what today's run has printed
 record ResultsComparison(
         Results today, List<Release> releases, List<KnownDifference> known, String upgrading, String log) {

@@ -65,7 +65,7 @@ class RollingUpgradeTest {
                 Files.createFile(folder.resolve("stop"));
                 assertEquals("", current.awaitGroup(LOSSES));
                 // Between two processes of the first release no code of today runs, and they lose those of the
-                // client's open calls that cross the node's last moment: see docs/releases.md.
+                // client's open calls that cross the node's last moment: see docs/releases/second.md.
                 String lostOn = former.awaitGroup(LOSSES);
                 assertTrue(lostOn.matches(state.isFirst() ? ON_RELEASED_NODES : ""), "calls were lost on " + lostOn);
             }

@@ -7,6 +7,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -108,6 +109,7 @@ record Samples(Map<Class<?>, Class<?>> chosen, List<Object> given) {
             case "long", "Long" -> (long) number << 32;
             case "double", "Double" -> number / 256.0;
             case "boolean", "Boolean" -> true;
+            case "byte[]" -> new byte[] {(byte) number};
             case "Duration" -> Duration.ofMillis(1001L * number);
             case "Instant" -> Instant.ofEpochMilli(1_700_000_000_000L + number);
             default -> throw new AssertionError("there is no sample of " + type + " for '" + name + "'");
@@ -147,6 +149,7 @@ record Samples(Map<Class<?>, Class<?>> chosen, List<Object> given) {
             case null -> "null";
             case Record _ -> releasedName(part.getClass().getSimpleName());
             case Optional<?> optional -> optional.isPresent() ? "present" : "empty";
+            case byte[] bytes -> Arrays.toString(bytes);
             case Collection<?> elements -> elements.size() + " elements";
             case Map<?, ?> entries -> entries.size() + " entries";
             default -> part.toString();

@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.compatibility.SeedInput.Trait;
-import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +22,7 @@ class SeedComparisonTest {
 
     @Test
     void eachEntryIsOfAComparedReleaseAndHasItsRowInTheManual() throws IOException {
-        String manual = Files.readString(Checkout.file("docs/releases.md"));
+        String manual = ReleaseNotes.read();
         List<String> releases =
                 ReleasedState.lastTwo().stream().map(ReleasedState::name).toList();
         for (AcceptedDifference entry : AcceptedDifference.listed()) {
@@ -33,7 +31,7 @@ class SeedComparisonTest {
                     "only " + releases + " are compared; remove the entries of " + entry.release());
             assertTrue(
                     manual.lines().anyMatch(line -> line.startsWith("| ") && line.contains(entry.upgrading())),
-                    "no row of docs/releases.md has '" + entry.upgrading() + "'");
+                    "no row of docs/releases.md or docs/releases/ has '" + entry.upgrading() + "'");
         }
     }
 

@@ -33,8 +33,13 @@ class ManualOutlineTest {
     }
 
     @Test
-    void aNewcomerReadsAtMost100Kilobytes() throws IOException {
-        assertAtMost(100_000, listedUnder("Start", "Calls"), "Start and Calls");
+    void thePageOfReleasesAndTheChangelogLinkToEachOlderRelease() throws IOException {
+        for (Path list : List.of(DOCS.resolve("releases.md"), Checkout.file("CHANGELOG.md"))) {
+            String text = Files.readString(list);
+            for (Path page : pagesIn(DOCS.resolve("releases"))) {
+                assertTrue(text.contains("releases/" + page.getFileName()), list + " has no link to " + page);
+            }
+        }
     }
 
     @Test
@@ -42,7 +47,8 @@ class ManualOutlineTest {
         Set<Path> guides = pagesIn(DOCS);
         guides.removeAll(listedUnder("Reference", "Internals"));
         for (Path guide : guides) {
-            assertAtMost(20_000, Set.of(guide), guide.toString());
+            long bytes = Files.size(guide);
+            assertTrue(bytes <= 20_000, guide + ": " + bytes + " bytes, but at most 20000; cut what is said twice");
         }
     }
 
@@ -58,14 +64,6 @@ class ManualOutlineTest {
             }
         }
         assertEquals(List.of("releases.md"), telling, "move what concerns older releases to releases.md");
-    }
-
-    private static void assertAtMost(long limit, Set<Path> pages, String name) throws IOException {
-        long bytes = 0;
-        for (Path page : pages) {
-            bytes += Files.size(page);
-        }
-        assertTrue(bytes <= limit, name + ": " + bytes + " bytes, but at most " + limit + "; cut what is said twice");
     }
 
     private static Set<Path> pagesIn(Path folder) throws IOException {

@@ -193,6 +193,24 @@ class BrowserTest {
     }
 
     @Test
+    @Order(4) // other scenarios count the calls of its function
+    void aCallThatSucceedsAtItsSecondAttemptIsNotListedAsFailed() throws Exception {
+        run("failures");
+    }
+
+    @Test
+    @Order(3)
+    void controlsKeepChoicesRowsAndDigitsAndShowWhatIsLateOrRefused() throws Exception {
+        run("controls");
+    }
+
+    @Test
+    @Order(3)
+    void longListsLeadToAllTheirRows() throws Exception {
+        run("lists");
+    }
+
+    @Test
     @Order(3)
     void aQueryIsCorrectedDrawnAndCancelled() throws Exception {
         run("sql");

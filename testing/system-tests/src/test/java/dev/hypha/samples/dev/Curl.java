@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.hypha.testkit.internal.Await;
@@ -81,7 +82,11 @@ final class Curl {
                 : api.at("/components/responses/Problem");
         ObjectNode schema = response.at("/content/application~1json/schema").deepCopy();
         schema.set("components", api.get("components"));
-        assertEquals(List.of(), SCHEMAS.getSchema(schema).validate(answer), answer::toString);
+        // As texts, because the validator's trees are those of Jackson 3.
+        assertEquals(
+                List.of(),
+                SCHEMAS.getSchema(schema.toString(), InputFormat.JSON).validate(answer.toString(), InputFormat.JSON),
+                answer::toString);
         if (status == 200) {
             used.add(operation);
         }

@@ -25,7 +25,9 @@ class DevTest {
     void twoRunSideBySideAndLeaveNothingHoweverTheyEnd(@TempDir Path temporary) throws Exception {
         List<ProcessHandle> workers = new ArrayList<>();
         try (DevProcess killed = DevProcess.start(temporary, "--nodes", "2");
-                DevProcess stopped = DevProcess.start(temporary, "--nodes", "1")) {
+                DevProcess stopped = DevProcess.start(temporary, "--nodes", "1", "--url", "https://hub.test/dev")) {
+            stopped.jvm().await("https://hub.test/dev/#" + stopped.address().getFragment());
+            var _ = new Curl(stopped.address()).unchecked(200, "GET", "/session", "-H", "Host: hub.test");
             for (DevProcess each : List.of(killed, stopped)) {
                 Curl curl = new Curl(each.address());
                 List<ProcessHandle> own = each.jvm().process().children().toList();

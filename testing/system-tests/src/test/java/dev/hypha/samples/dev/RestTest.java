@@ -118,7 +118,13 @@ class RestTest {
         forcedRelease();
         nodes();
 
-        assertEquals(curl.described(), curl.used());
+        assertEquals(0, curl.get("/failed-calls?name=none").get("total").asInt());
+        assertEquals(0, curl.get("/batches").get("batches").size());
+        curl.expect(404, "GET", "/batches/1");
+
+        Set<String> unused = new TreeSet<>(curl.described());
+        unused.removeAll(curl.used());
+        assertEquals(Set.of("GET /batches/{id}"), unused, "only hypha run has batches; see BatchConsoleTest");
     }
 
     private static void exampleOfTheManual() throws Exception {
@@ -480,6 +486,11 @@ class RestTest {
                 .contains("invoice"));
         curl.expect(404, "GET", "/durable/call?id=refund/14");
         curl.post("/durable/pause", "-d", "{\"function\": \"*\"}");
+        curl.expect(400, "GET", "/durable/calls?since=yesterday");
+        forAllFailed("cancel", "state=failed&failure=invoice&since=2020-01-01T00:00%2B02:00");
+        forAllFailed("retry", "state=cancelled&prefix=refund/13");
+        curl.post("/durable/cancel", "-d", failed);
+        assertHas(curl.post("/durable/values", "-d", failed).get("arguments").asText(), "\"order\":13");
         curl.post("/durable/take-over", "-d", failed);
         curl.post("/durable/retry", "-d", failed);
         assertEquals("[\"*\"]", curl.get("/durable").get("paused").toString());
@@ -492,6 +503,9 @@ class RestTest {
         curl.post("/durable/delete", "-d", failed);
 
         curl.await("/durable/calls?prefix=refund/12", it -> it.get("calls").size() == 1);
+        String message = "{\"id\": \"refund/12\", \"topic\": \"notes\", \"key\": \"1\", \"json\": \"7\"}";
+        assertTrue(curl.post("/durable/send", "-d", message).get("changed").asBoolean());
+        curl.expect(404, "POST", "/durable/send", "-d", message.replace("refund/12", "refund/12 "));
         String signal = "{\"id\": \"refund/12\", \"name\": \"approved\", \"json\": \"true\"}";
         curl.expect(400, "POST", "/durable/signal", "-d", signal.replace("true", "yes"));
         assertTrue(curl.post("/durable/signal", "-d", signal).get("changed").asBoolean());
@@ -502,6 +516,21 @@ class RestTest {
         assertEquals(
                 "1011",
                 curl.get("/durable/call?id=refund/12").at("/published/cents").asText());
+    }
+
+    /// Gives an order for the one call of a filter, and repeats it.
+    private static void forAllFailed(String order, String filter) throws Exception {
+        curl.expect(400, "POST", "/durable/selection?order=" + order, "-d", "{\"state\": \"failed\"}");
+        JsonNode found = curl.post("/durable/selection?order=" + order + "&" + filter, "-d", "");
+        String body = "{\"selection\": " + found.get("selection") + "}";
+        assertEquals(
+                1,
+                curl.post("/durable/" + order + "-all", "-d", body).get("done").asInt());
+        assertEquals(
+                1,
+                curl.post("/durable/" + order + "-all", "-d", body)
+                        .get("skipped")
+                        .asInt());
     }
 
     private static void schedules() throws Exception {
