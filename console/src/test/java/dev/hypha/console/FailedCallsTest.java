@@ -101,8 +101,11 @@ class FailedCallsTest {
     @Test
     void aCallThatWaitsForItsNextAttemptOrIsCancelledHasNotFailed() throws Exception {
         Duration day = Duration.ofDays(1);
-        JoinHandle<Integer> waiting =
-                own.spawn(OrdersCalls.convert(1).named("tomorrow").retrying(new RetryPolicy(2, day, day)));
+        // The other tests can make the caller avoid a node. A free call that throws there runs again without a pause.
+        JoinHandle<Integer> waiting = own.spawn(OrdersCalls.convert(1)
+                .named("tomorrow")
+                .on(Placement.onNode(new NodeId("a")))
+                .retrying(new RetryPolicy(2, day, day)));
         api.await(
                 "ended-tasks?name=tomorrow", answer -> answer.ok().get("total").asInt() == 1);
         assertEquals(0, api.get("failed-calls?name=tomorrow").ok().get("total").asInt());
