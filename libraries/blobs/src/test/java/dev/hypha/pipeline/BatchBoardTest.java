@@ -3,7 +3,6 @@ package dev.hypha.pipeline;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
 import dev.hypha.JoinScope;
@@ -154,7 +153,7 @@ class BatchBoardTest {
         assertEquals(new BatchCounts(1, 2, 1, 0, 2), batch(2).summary().counts());
         assertEquals(List.of("input 3: number=-5"), names(batch(2).failures()));
         assertEquals(new ProgressFigures(2_500, 2_500, 0, 0), batch(3).summary().figures());
-        assertTrue(names(batch(3).slowest()).contains("inputs 1 to 1000"));
+        Await.value(() -> names(batch(3).slowest()), slowest -> slowest.contains("inputs 1 to 1000"));
     }
 
     @Test
@@ -178,6 +177,9 @@ class BatchBoardTest {
             JoinScope<Integer> scope = runtime.scope(1);
             var _ = scope.spawn(twice(1));
             var _ = scope.next();
+            // The board can hear of the end later than the scope, and drops only batches that it knows to be idle.
+            Batch latest = batch(opened + 1L);
+            Await.until(() -> latest.slowest().size() == 1);
         }
 
         assertEquals(1_100, board.overview().batches().size());
