@@ -70,6 +70,7 @@ class WorkflowTasksTest {
         Duration wait = Duration.ofMillis(200);
         Duration later = tasks().getFirst().times().age().plus(wait.multipliedBy(2));
         Await.until(() -> tasks().getFirst().times().age().compareTo(later) > 0);
+        Thread.sleep(wait.multipliedBy(2)); // an age jumps when the node's clock ticks late, but a wait does not
 
         assertEquals(Duration.ZERO, activity().longestRun());
         durable.signal("refund/1", "approval", "yes");
