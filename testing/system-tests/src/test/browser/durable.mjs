@@ -63,7 +63,10 @@ async function stepsAndSpaces() {
   await inspect(page, "durable-steps");
   await press("Cancel");
   await heading(/“ticket\s13\s” cancelled/);
-  assert.equal((await api("durable/call?id=ticket+13")).status.state, "waiting");
+  // Its worker notes a wait in the store only at its next look.
+  const other = async () => (await api("durable/call?id=ticket+13")).status.state;
+  while ((await other()) === "running") await page.waitForTimeout(100);
+  assert.equal(await other(), "waiting");
 }
 
 /** The order is for the one call that fitted at the question, and survives a lost answer. */
