@@ -137,6 +137,12 @@ class SharedRedisTest {
         awaitRefusal(second, "keep coordination in different places");
     }
 
+    /// No snapshot begins while one is stored, and the entries of that time stay in the log until later writes.
+    private static void awaitSnapshots() {
+        Await.until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(each -> each.getName().endsWith("-snapshot")));
+    }
+
     @Test
     void aLogThatHasFilledRedisShrinksAndThenFitsIt() throws Exception {
         DistributedRuntime before = open();
@@ -153,6 +159,7 @@ class SharedRedisTest {
             assertEquals(large + 49, state.get("state").orElseThrow().value());
             for (int write = 0; write < 60; write++) {
                 state.put("state", large + write);
+                awaitSnapshots();
             }
 
             Await.until(() -> operator.xlen("hypha:0:log") < 20);
