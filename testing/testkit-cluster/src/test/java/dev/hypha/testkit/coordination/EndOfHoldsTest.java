@@ -77,6 +77,7 @@ class EndOfHoldsTest {
             assertEquals(told, TOLD.take());
             Await.until(() -> coordination.lockInfo("office").isPresent() == wantsNotice);
             MAY_END.release();
+            Await.until(() -> MAY_END.availablePermits() == 0); // or the function of the next case may take it
             coordination.lock("office", HOUR, HOUR).close();
         }
     }
