@@ -123,10 +123,9 @@ class FailedCallsTest {
             }
         }
 
-        // Such a call is recorded just after its outcome is set, so the scope can be the first to see that.
-        String path = "failed-calls?name=speculating";
-        List<String> names = Await.value(() -> rows(api.get(path).ok(), "name"), it -> !it.isEmpty());
-        assertEquals(List.of("speculating/broken"), names);
+        assertEquals(
+                List.of("speculating/broken"),
+                rows(api.get("failed-calls?name=speculating").ok(), "name"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.RetryPolicy;
 import dev.hypha.Strategy;
@@ -128,8 +129,12 @@ final class SpeculativeCall<R> extends SpeculativeHandle<R> {
     }
 
     @Override
+    protected void failed(Failure failure) {
+        original.recordFailure(failure, null);
+    }
+
+    @Override
     protected void ended() {
-        Optional.ofNullable(failureNow()).ifPresent(failure -> original.recordFailure(failure, null));
         speculation.ended(this);
         listener.decided(failureNow(), hasCopyWon ? copyNode : null);
     }

@@ -81,7 +81,11 @@ public abstract class SpeculativeHandle<R> extends Handle<R> {
                     succeeded(!deciding.equals(original));
                     publish(result);
                 }
-                case Outcome.Failed<R>(var call, var failure) -> publish(new Outcome.Failed<>(call, ofBoth(failure)));
+                case Outcome.Failed<R>(var call, var ofOriginal) -> {
+                    Failure failure = ofBoth(ofOriginal);
+                    failed(failure);
+                    publish(new Outcome.Failed<>(call, failure));
+                }
             }
         }
 
@@ -123,6 +127,9 @@ public abstract class SpeculativeHandle<R> extends Handle<R> {
 
     /// Called at most once, before a success is published.
     protected abstract void succeeded(boolean byCopy);
+
+    /// Called at most once, before a failure is published.
+    protected abstract void failed(Failure failure);
 
     @Override
     public final TaskId id() {
