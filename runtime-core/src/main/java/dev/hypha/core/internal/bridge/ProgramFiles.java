@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,7 +30,19 @@ public final class ProgramFiles {
     /// The name by which a later run finds the program of a command. Empty for one that a call has made or
     /// received, and for Java, whose version changes no result.
     public static Optional<String> nameOf(ProcessBuilder program) {
-        return program.command().stream().findFirst().filter(name -> isBare(name) || isInstalled(name, program));
+        return firstWord(program.command()).filter(name -> isBare(name) || isInstalled(name, program));
+    }
+
+    /// `env NAME=VALUE program` is how a call gives its program a variable.
+    private static Optional<String> firstWord(List<String> command) {
+        Optional<String> first = command.stream().findFirst();
+        return first.filter(word -> word.equals("env") || word.endsWith("/bin/env"))
+                .flatMap(_ -> command.stream()
+                        .skip(1)
+                        .filter(word -> word.startsWith("-") || !word.contains("="))
+                        .findFirst())
+                .filter(word -> !word.startsWith("-"))
+                .or(() -> first);
     }
 
     private static boolean isBare(String name) {

@@ -288,7 +288,11 @@ public final class RememberedResults {
             });
             byte[] bytes = new byte[out.buffer().position()];
             out.buffer().get(0, bytes);
-            writer.add(stored, bytes);
+            if (key.tools.startsPrograms() && key.tools.areHere()) {
+                writer.addUnlessExiting(stored, bytes);
+            } else {
+                writer.add(stored, bytes);
+            }
         } catch (RuntimeException e) {
             warnOnce("stored", e);
         }

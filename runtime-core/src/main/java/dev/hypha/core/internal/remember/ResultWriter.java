@@ -4,8 +4,10 @@ import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -18,7 +20,13 @@ final class ResultWriter {
     /// A store that is away must not keep the JVM from ending.
     private static final Duration EXIT_WAIT = Duration.ofSeconds(5);
 
+    /// How much later than its programs this JVM may learn of a signal to all of them.
+    private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
+
     private static final int PIECE_BYTES = 1 << 20;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Held(ResultKey key, byte[] result, long sinceNanos) {}
 
     private final EarlierResults store;
     private final Consumer<RuntimeException> failures;
@@ -28,6 +36,7 @@ final class ResultWriter {
 
     private final Object writing = new Object();
     private final Thread exitHook = new Thread(this::flushAtExit, "hypha-remember-exit");
+    private final Queue<Held> held = new ArrayDeque<>();
     private long lastNumber;
     private Map<ResultKey, byte[]> waiting = new HashMap<>();
     private long waitingBytes;
@@ -41,6 +50,7 @@ final class ResultWriter {
 
     void start() {
         var _ = new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-remember"), () -> {
+                    release(SIGNAL_DELAY);
                     flush();
                     return closed ? BackgroundLoop.END : PERIOD;
                 })
@@ -55,9 +65,14 @@ final class ResultWriter {
     /// SIGTERM, Ctrl-C and `System.exit` close no scope. Calls still end while other hooks run, and their results
     /// cannot wait for the next period.
     private void flushAtExit() {
-        isExiting = true;
+        synchronized (this) {
+            isExiting = true;
+            release(SIGNAL_DELAY);
+            held.clear();
+        }
         try {
-            var _ = Thread.startVirtualThread(this::flush).join(EXIT_WAIT);
+            // The program may keep all carriers of virtual threads busy.
+            var _ = Thread.ofPlatform().daemon().start(this::flush).join(EXIT_WAIT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -67,14 +82,34 @@ final class ResultWriter {
     void add(ResultKey key, byte[] result) {
         Map<ResultKey, byte[]> full;
         synchronized (this) {
-            waiting.put(key, result);
-            waitingBytes += ResultPiece.HEADER_BYTES + result.length;
+            queue(key, result);
             if (waitingBytes < PIECE_BYTES && !isExiting) {
                 return;
             }
             full = takeWaiting();
         }
         write(() -> full);
+    }
+
+    /// Adds a result that programs of this JVM have made. Ctrl-C reaches these too, and some answer it with half of
+    /// their output and the exit code 0. So the result is dropped if the JVM ends right afterwards.
+    synchronized void addUnlessExiting(ResultKey key, byte[] result) {
+        if (!isExiting) {
+            held.add(new Held(key, result, System.nanoTime()));
+        }
+    }
+
+    private synchronized void release(Duration age) {
+        long now = System.nanoTime();
+        while (!held.isEmpty() && now - held.element().sinceNanos >= age.toNanos()) {
+            Held oldest = held.remove();
+            queue(oldest.key, oldest.result);
+        }
+    }
+
+    private synchronized void queue(ResultKey key, byte[] result) {
+        waiting.put(key, result);
+        waitingBytes += ResultPiece.HEADER_BYTES + result.length;
     }
 
     private synchronized Map<ResultKey, byte[]> takeWaiting() {
@@ -104,10 +139,23 @@ final class ResultWriter {
         }
     }
 
+    /// The JVM knows that before it has started the hook.
+    private static boolean hasExitBegun() {
+        try {
+            var _ = Runtime.getRuntime().removeShutdownHook(Thread.ofPlatform().unstarted(() -> {}));
+            return false;
+        } catch (IllegalStateException _) {
+            return true;
+        }
+    }
+
     /// Writes the rest, also on a thread that is interrupted.
     void close() {
         closed = true;
         boolean interrupted = Thread.interrupted();
+        if (!hasExitBegun()) {
+            release(Duration.ZERO);
+        }
         flush();
         if (interrupted) {
             Thread.currentThread().interrupt();
