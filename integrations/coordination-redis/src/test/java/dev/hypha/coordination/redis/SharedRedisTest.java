@@ -102,6 +102,18 @@ class SharedRedisTest {
                 next.registers("office", Long.class).get("count").orElseThrow().value());
     }
 
+    /// As when a stray process has taken the lead while the only worker restarted.
+    @Test
+    void aProcessWithoutANetworkYieldsToASingleWorker() throws Exception {
+        String quick = "HYPHA_COORDINATION_ELECTION_TIMEOUT=1s";
+        Hold first = patient(open(quick)).lock("office", HOUR, HOUR);
+
+        Coordination worker = patient(open(quick, "HYPHA_LISTEN=tcp://127.0.0.1:0"));
+
+        assertTrue(worker.tryLock("office/other", HOUR).orElseThrow().token() > first.token());
+        assertTrue(worker.tryLock("office", HOUR).isEmpty());
+    }
+
     @Test
     void anotherClusterIsRefused() throws Exception {
         DistributedRuntime shop = open("HYPHA_CLUSTER=shop");

@@ -18,8 +18,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 
 /// Deals with a leader that reaches the store, but not this member. The member reports that, and asks for the
-/// leadership through the store. The side with fewer members yields; of two equal ones, the side without group 0.
-/// Used by one thread.
+/// leadership through the store. The side with fewer members yields; of two equal ones, the side without group 0. A
+/// process without a network counts as no member, because nobody can ever join it. Used by one thread.
 final class UnreachedLeaders {
     private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final String NOTE = "challenge";
@@ -60,7 +60,7 @@ final class UnreachedLeaders {
                         .filter(leader -> lacksNetwork ? !side.contains(leader) : unreached.contains(leader))
                         .map(this::trouble)
                         .orElse("")));
-        boolean challenges = !unreached.isEmpty() && (side.size() > 1 || reachesFirst);
+        boolean challenges = !unreached.isEmpty() && (!lacksNetwork || reachesFirst);
         try {
             Optional<Challenge> last = challenges || leadsAny() ? freshChallenge() : Optional.empty();
             last.filter(_ -> leadsAny()).ifPresent(it -> answer(it, side, reachesFirst));
@@ -68,7 +68,7 @@ final class UnreachedLeaders {
             if (challenges
                     && last.filter(it -> isStronger(it, side, reachesFirst)).isEmpty()) {
                 String leader = unreached.get(ThreadLocalRandom.current().nextInt(unreached.size()));
-                store.putNote(NOTE, new Challenge(own.member(), leader, side.size(), reachesFirst).bytes());
+                store.putNote(NOTE, new Challenge(own.member(), leader, sizeOf(side), reachesFirst).bytes());
             }
         } catch (IOException e) {
             LOG.debug("the store has no answer about leaders", e); // the log's thread reports that
@@ -86,10 +86,14 @@ final class UnreachedLeaders {
                 : Optional.of(Challenge.of(note.get().content()));
     }
 
-    private static boolean isStronger(Challenge other, List<String> side, boolean reachesFirst) {
+    private int sizeOf(List<String> side) {
+        return lacksNetwork ? 0 : side.size();
+    }
+
+    private boolean isStronger(Challenge other, List<String> side, boolean reachesFirst) {
         return !side.contains(other.member())
-                && (other.side() > side.size()
-                        || (other.side() == side.size() && other.reachesFirst() && !reachesFirst));
+                && (other.side() > sizeOf(side)
+                        || (other.side() == sizeOf(side) && other.reachesFirst() && !reachesFirst));
     }
 
     /// The leaders that have renewed their terms since this member first missed them.
@@ -122,7 +126,7 @@ final class UnreachedLeaders {
                     EngineContext.nodeOf(own.member()),
                     EngineContext.nodeOf(challenge.member()),
                     challenge.side(),
-                    side.size());
+                    sizeOf(side));
             for (LogGroup<Entry, Result> log : logs.values()) {
                 if (log.leading().isPresent()) {
                     var _ = log.handOver(challenge.member());
