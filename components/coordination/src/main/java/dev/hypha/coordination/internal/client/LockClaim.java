@@ -305,7 +305,10 @@ final class LockClaim implements Hold {
                 actions.lost();
             }
         }
-        var _ = sendRelease(NOW).whenComplete((_, _) -> released.complete(true));
+        CompletableFuture<?> release = before == State.HELD || before == State.STOPPING
+                ? claims.releases().addHold(requester, request.claim())
+                : sendRelease(NOW);
+        var _ = release.whenComplete((_, _) -> released.complete(true));
         claims.ended(this);
         return before;
     }

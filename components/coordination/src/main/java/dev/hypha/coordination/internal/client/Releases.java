@@ -5,6 +5,7 @@ import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Result;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -18,23 +19,31 @@ final class Releases {
     /// So that the claims that fail during a long outage do not flood the group.
     private static final int REPEATING_MAX = 256;
 
-    /// @param expiredAt when the claim has ended by its TTL
-    private record Release(Routes routes, Command.Claim claim, long expiredAt) {}
+    /// @param givenUpAt empty if it is repeated for as long as the node runs
+    private record Release(Routes routes, Command.Claim claim, OptionalLong givenUpAt) {}
 
     private final Queue<Release> unconfirmed = new ConcurrentLinkedQueue<>();
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicInteger repeating = new AtomicInteger();
 
-    /// Releases a claim.
+    /// Releases a claim that was granted. Its TTL is no reason to give up, because Raft's time stops in an outage.
+    ///
+    /// @return completes with the end of the first attempt
+    CompletableFuture<?> addHold(Requester requester, Command.Claim claim) {
+        open.incrementAndGet();
+        return attempt(new Release(requester.router(), claim, OptionalLong.empty()), requester.timeout());
+    }
+
+    /// Releases a claim that the group may not know. An outage can leave any number of these, so each is repeated only
+    /// until its TTL is over.
     ///
     /// @param after completes when the release may be sent
     /// @return completes with the end of the first attempt
     CompletableFuture<?> add(Requester requester, Command.Claim claim, Duration ttl, CompletableFuture<?> after) {
         open.incrementAndGet();
-        Release release = new Release(
-                requester.router(),
-                claim,
-                System.nanoTime() + ttl.plus(requester.timeout()).plus(TIMEOUT).toNanos());
+        long expiredAt =
+                System.nanoTime() + ttl.plus(requester.timeout()).plus(TIMEOUT).toNanos();
+        Release release = new Release(requester.router(), claim, OptionalLong.of(expiredAt));
         return after.handle((_, _) -> release).thenCompose(_ -> attempt(release, requester.timeout()));
     }
 
@@ -56,7 +65,7 @@ final class Releases {
     void tick(long now) {
         for (int room = REPEATING_MAX - repeating.get(); room > 0 && !unconfirmed.isEmpty(); room--) {
             Release release = unconfirmed.remove();
-            if (now - release.expiredAt > 0) {
+            if (now - release.givenUpAt.orElse(now) > 0) {
                 open.decrementAndGet();
             } else {
                 repeating.incrementAndGet();

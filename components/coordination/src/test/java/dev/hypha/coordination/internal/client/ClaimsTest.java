@@ -100,6 +100,25 @@ class ClaimsTest {
         assertEquals(new Result.Locks(List.of()), state.query(new Query.AllLocks(), state::now));
     }
 
+    /// Raft's time stops while no member runs, so the lock is still taken when they return.
+    @Test
+    void releaseIsRepeatedAfterAnOutageThatIsLongerThanTheTtl() throws Exception {
+        FutureTask<Hold> taking = start(this::take);
+        apply(sent.take());
+        Hold hold = taking.get();
+        FutureTask<Boolean> closing = start(() -> {
+            hold.close();
+            return true;
+        });
+        sent.take().reply().complete(Reply.of(new Result.Refused(CoordinationException.Kind.UNAVAILABLE, "away")));
+        var _ = closing.get();
+
+        claims.tick(System.nanoTime() + Duration.ofDays(1).toNanos());
+        apply(sent.take());
+
+        assertEquals(new Result.Locks(List.of()), state.query(new Query.AllLocks(), state::now));
+    }
+
     @Test
     void shorterTtlCountsBeforeTheGroupHasConfirmedIt() throws Exception {
         FutureTask<Hold> taking = start(this::take);
