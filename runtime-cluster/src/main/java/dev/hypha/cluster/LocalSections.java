@@ -41,6 +41,14 @@ final class LocalSections {
                     "HYP-COORD-016 in mode local, locks and registers are in the memory of this process, and not in {}:"
                             + " other processes can hold the same locks. Remove the mode, or the section coordination",
                     section.get(CoordinationPlaces.ALGORITHM));
+        } else {
+            Optional.ofNullable(section.get(ConfigKey.COORDINATION_MEMBERS.text()))
+                    .filter(keeper -> !config.identity().node().equals(Optional.of(new NodeId(keeper))))
+                    .ifPresent(keeper -> LOG.warn(
+                            "HYP-COORD-016 this runtime is local, so its locks and registers are in its own memory, and"
+                                    + " not in that of node {}: other processes can hold the same locks. Set listen, and"
+                                    + " peers or discovery, on all of them, or remove coordination.members",
+                            keeper));
         }
         section.keySet().retainAll(Set.of(ConfigKey.COORDINATION_PROPOSAL_TIMEOUT.text()));
         section.putAll(inMemory);
