@@ -4,6 +4,8 @@ import dev.hypha.spring.internal.StartHold;
 import dev.hypha.stream.RunningStream;
 import dev.hypha.stream.StandbyStream;
 import dev.hypha.stream.StreamJob;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ public final class StreamJobBean implements SmartLifecycle, ApplicationContextAw
     private final StreamJob job;
     private volatile @Nullable StandbyStream standby;
     private Supplier<Optional<StartHold>> hold = Optional::empty;
+    private Supplier<Map<String, StreamJobBean>> beans = Map::of;
 
     private StreamJobBean(StreamJob job) {
         this.job = job;
@@ -48,15 +51,29 @@ public final class StreamJobBean implements SmartLifecycle, ApplicationContextAw
     @Override
     public synchronized void setApplicationContext(ApplicationContext given) {
         hold = () -> Optional.ofNullable(given.getBeanProvider(StartHold.class).getIfAvailable());
+        beans = () -> given.getBeansOfType(StreamJobBean.class);
     }
 
     @Override
     public synchronized void start() {
         if (standby == null) {
+            refuseNamesakes();
             long startedNanos = System.nanoTime();
             Optional<StartHold> runners = hold.get();
             standby = job.startOnOneReplica(
                     () -> runners.filter(it -> it.isHoldingSince(startedNanos)).isEmpty());
+        }
+    }
+
+    /// They would count as replicas of one job, and so only one of them would ever run.
+    private void refuseNamesakes() {
+        List<String> namesakes = beans.get().entrySet().stream()
+                .filter(each -> each.getValue().name().equals(name()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (namesakes.size() > 1) {
+            throw new IllegalStateException("the jobs of the beans " + namesakes + " all have the name '" + name()
+                    + "'; give each its own with StreamJob.named");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hypha.spring;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.hypha.DistributedRuntime;
@@ -83,6 +84,22 @@ class ScheduleWarningsTest {
                                 () -> LocalRuntime.builder().start()),
                 "Ticks.tick is not stored, because the application has its own DistributedRuntime");
         assertWarns(application(store()), "NoBean.tick is not stored, because its class is no bean");
+    }
+
+    @Test
+    void withoutTheBeanOfAnInstanceMethodUnlessAnotherApplicationHasStoredIt() {
+        String warning = "Ticks.tick is not stored, because its class is no bean";
+        ApplicationContextRunner withoutBean = Apps.bare(store())
+                .withConfiguration(AutoConfigurations.of(DurableAutoConfiguration.class, ScheduleWarnings.class));
+        assertWarns(withoutBean, warning);
+        application(store())
+                .run(context -> Await.until(() ->
+                        context.getBean(Durable.class).operator().schedules().size() == 1));
+
+        try (Warnings log = new Warnings()) {
+            withoutBean.run(context -> assertNull(context.getStartupFailure()));
+            assertFalse(log.text().contains(warning), log::text);
+        }
     }
 
     @Test

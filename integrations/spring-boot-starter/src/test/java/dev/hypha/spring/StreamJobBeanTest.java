@@ -26,6 +26,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
 
 /// Two replicas of an application with a stream job.
 @Timeout(180)
@@ -36,16 +37,19 @@ class StreamJobBeanTest {
     private final CheckpointStore store = new MemoryCheckpointStore();
     private final Queue<String> received = new ConcurrentLinkedQueue<>();
 
-    private ApplicationContextRunner replica(String name) {
-        StreamJob job = StreamJob.of((in, out) -> in.events("lines", String.class, TextLines.in(folder))
+    private StreamJob job(String name) {
+        return StreamJob.of((in, out) -> in.events("lines", String.class, TextLines.in(folder))
                         .map(String.class, line -> name + " " + Integer.parseInt(line))
                         .to(out.sink("out", _ -> results -> results.forEach(received::add))))
                 .named("numbers")
                 .workers(1)
                 .atLeastOnce(store, Duration.ofMillis(100));
+    }
+
+    private ApplicationContextRunner replica(String name) {
         return Apps.bare()
                 .withConfiguration(AutoConfigurations.of(StreamHealthAutoConfiguration.class))
-                .withBean(StreamJobBean.class, () -> StreamJobBean.of(job));
+                .withBean(StreamJobBean.class, () -> StreamJobBean.of(job(name)));
     }
 
     private static Health health(ApplicationContext replica) {
@@ -55,6 +59,17 @@ class StreamJobBeanTest {
 
     private void add(String line) throws IOException {
         Files.writeString(folder.resolve(line + ".txt"), line + "\n");
+    }
+
+    @Test
+    void twoJobsOfOneNameAreRefused() {
+        replica("first")
+                .withBean("views", StreamJobBean.class, () -> StreamJobBean.of(job("second")))
+                .run(context -> assertHas(
+                        String.valueOf(NestedExceptionUtils.getRootCause(context.getStartupFailure())),
+                        "views",
+                        "all have the name 'numbers'",
+                        "StreamJob.named"));
     }
 
     @Test

@@ -69,6 +69,16 @@ class ApplicationSchedulesTest extends WithWorkers {
     }
 
     @Test
+    void aRenamedFunctionThatAnotherApplicationOfTheSameCodeStoresFirstStaysOne() {
+        of("shop-web").define("cleanup", YEARLY, OF_ORDERS);
+
+        of("shop-worker").define("cleanup", YEARLY, OF_BILLING);
+        of("shop-web").define("cleanup", YEARLY, OF_BILLING);
+
+        assertStored(Map.of("cleanup--shop-worker", OF_BILLING));
+    }
+
+    @Test
     void oneThatLostTheNameAtItsStartFindsThatOut() {
         of("orders").define("cleanup", YEARLY, OF_ORDERS);
         assertFalse(of("orders").isReplaced("cleanup", OF_ORDERS));

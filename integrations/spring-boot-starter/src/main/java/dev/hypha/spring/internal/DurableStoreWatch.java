@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Tells the health indicators whether the store can be used, and stores the declared schedules as soon as it can.
 final class DurableStoreWatch {
@@ -26,6 +27,7 @@ final class DurableStoreWatch {
     /// Those of the last look. Another application may have stored the same name at that moment.
     private final List<DeclaredSchedule> unconfirmed = new ArrayList<>();
 
+    private final List<Consumer<ApplicationSchedules>> checks = new ArrayList<>();
     private final CountDownLatch looked = new CountDownLatch(1);
     private final OnceLog warnings = new OnceLog(HyphaRuntime.class);
     private boolean hasComparedStore;
@@ -38,8 +40,13 @@ final class DurableStoreWatch {
     }
 
     /// Waits a moment for the first answer, so that a wrong set-up never counts as ready.
-    static BackgroundLoop start(ManagedRuntime runtime, DurableStoreChoice store, List<DeclaredSchedule> declared) {
+    static BackgroundLoop start(
+            ManagedRuntime runtime,
+            DurableStoreChoice store,
+            List<DeclaredSchedule> declared,
+            List<Consumer<ApplicationSchedules>> checks) {
         DurableStoreWatch watch = new DurableStoreWatch(runtime, store, declared);
+        watch.checks.addAll(checks);
         BackgroundLoop loop = new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-durable-health"), watch::look)
                 .startAfter(Duration.ZERO);
         try {
@@ -70,8 +77,20 @@ final class DurableStoreWatch {
                 unconfirmed.add(each);
             }));
         }
+        if (problem.isEmpty()) {
+            checks.removeIf(this::hasRun);
+        }
         looked.countDown();
         return PERIOD;
+    }
+
+    private boolean hasRun(Consumer<ApplicationSchedules> check) {
+        try {
+            check.accept(schedules);
+            return true;
+        } catch (DurableException e) {
+            return false; // the next look reports what is wrong with the store
+        }
     }
 
     private static boolean isOfSetUp(DurableException e) {

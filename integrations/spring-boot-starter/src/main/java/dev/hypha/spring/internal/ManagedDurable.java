@@ -1,10 +1,13 @@
 package dev.hypha.spring.internal;
 
 import dev.hypha.durable.Durable;
+import dev.hypha.durable.internal.ApplicationSchedules;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spring.HyphaRuntime;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -16,6 +19,7 @@ final class ManagedDurable implements SmartLifecycle {
     private final ObjectProvider<ManagedRuntime> runtime;
     private final DurableStoreChoice store;
     private final Supplier<List<DeclaredSchedule>> schedules;
+    private final List<Consumer<ApplicationSchedules>> checks = new CopyOnWriteArrayList<>();
     private volatile @Nullable Durable durable;
     private volatile @Nullable BackgroundLoop watch;
     private boolean wasStarted;
@@ -48,6 +52,11 @@ final class ManagedDurable implements SmartLifecycle {
         return StandIn.of(Durable.class, this::launched);
     }
 
+    /// Adds a check of the stored schedules, which runs once after each start.
+    void whenStoreAnswers(Consumer<ApplicationSchedules> check) {
+        checks.add(check);
+    }
+
     @Override
     public synchronized void start() {
         if (wasStarted) {
@@ -57,7 +66,7 @@ final class ManagedDurable implements SmartLifecycle {
         List<DeclaredSchedule> declared = schedules.get();
         runtime.ifAvailable(node -> {
             var _ = launched();
-            watch = DurableStoreWatch.start(node, store, declared);
+            watch = DurableStoreWatch.start(node, store, declared, checks);
         });
     }
 

@@ -48,15 +48,30 @@ public final class ScheduleWarnings implements SmartInitializingSingleton {
                     "the application has its own DistributedRuntime bean; define it with Durable.schedule, or remove"
                             + " that bean"));
         }
-        staticFunctions()
-                .filter(each -> !ofBeans.contains(each))
-                .forEach(each -> warn(each, "its class is no bean; add @Component, or use Durable.schedule"));
+        scheduledFunctions().filter(each -> !ofBeans.contains(each)).forEach(this::warnOfMissingBean);
     }
 
-    /// Other functions need a bean anyway, which this process may leave to another.
-    private Stream<Method> staticFunctions() {
+    /// This process may leave the bean of an instance method to another, which then has stored the schedule.
+    private void warnOfMissingBean(Method method) {
+        String reason = "its class is no bean; add @Component, or use Durable.schedule";
+        if (Modifier.isStatic(method.getModifiers())) {
+            warn(method, reason);
+            return;
+        }
+        String name = context.getEnvironment()
+                .resolvePlaceholders(method.getAnnotation(DurableSchedule.class).name())
+                .strip();
+        context.getBeanProvider(ManagedDurable.class)
+                .ifAvailable(durable -> durable.whenStoreAnswers(schedules -> {
+                    if (!schedules.isStored(name)) {
+                        warn(method, reason);
+                    }
+                }));
+    }
+
+    private Stream<Method> scheduledFunctions() {
         return Catalogues.found().functions().stream()
-                .filter(each -> each.receiverType() == null && !FunctionNames.isInternal(each.name()))
+                .filter(each -> !FunctionNames.isInternal(each.name()))
                 .map(each -> each.getClass().getNestHost().getName().replaceFirst("Calls$", ""))
                 .flatMap(name -> Stream.of(name, name.replaceAll("_(?!.*\\.)", "\\$")))
                 .distinct()
@@ -64,7 +79,6 @@ public final class ScheduleWarnings implements SmartInitializingSingleton {
                 .flatMap(name ->
                         DeclaredSchedule.annotatedMethods(ClassUtils.resolveClassName(name, context.getClassLoader()))
                                 .stream())
-                .filter(each -> Modifier.isStatic(each.getModifiers()))
                 .distinct();
     }
 

@@ -53,6 +53,14 @@ public final class ApplicationSchedules {
                     "HYP-DUR-049 an earlier release has stored {} as the schedule '{}' too, which is removed so that it runs once. Restart the application to which that name belongs",
                     function,
                     name);
+        } else if (!own.equals(name)
+                && find(name, all).filter(this::isOwn).isPresent()
+                && service.durable().unschedule(name)) {
+            LOG.warn(
+                    "HYP-DUR-049 the schedule '{}' now runs {}, which another application has stored as '{}'. The former one is removed so that it runs once",
+                    name,
+                    function,
+                    own);
         } else if (stored.isEmpty() && !own.equals(name)) {
             Declaration other = find(name, all).orElseThrow();
             LOG.warn(
@@ -78,6 +86,12 @@ public final class ApplicationSchedules {
         return !own.equals(name) && find(own, all).isEmpty();
     }
 
+    /// Whether any application has stored a schedule of a name.
+    public boolean isStored(String name) {
+        return declarations().stream()
+                .anyMatch(each -> each.name().equals(name) || each.name().startsWith(name + SEPARATOR));
+    }
+
     public void remove(String name, Call<?> call) {
         String own = storedName(name, call.function().name(), declarations());
         if (service.durable().unschedule(own)) {
@@ -97,6 +111,10 @@ public final class ApplicationSchedules {
                 .map(Declaration::name)
                 .findFirst()
                 .orElse(find(name, all).filter(it -> isOfOther(it, function)).isPresent() ? qualified : name);
+    }
+
+    private boolean isOwn(Declaration stored) {
+        return application.isPresent() && stored.application().equals(application);
     }
 
     private boolean isOfOther(Declaration stored, String function) {
