@@ -175,7 +175,8 @@ A folder such as cli/ or libraries/stream runs all of that module. A scenario is
   durable         durable calls on SQLite and PostgreSQL: kills, outages, long lines, sleepers and large tables
   streamKilled, blockedSink, distinctKeys, largeWindow, files
                   streams
-  kafkaKilledPublisher, kafkaAbandonedJob, kafkaBrokerAway, kafkaSilentPartitions, postgresDroppedCommit
+  kafkaKilledPublisher, kafkaAbandonedJob, kafkaBrokerAway, kafkaSilentPartitions, kafkaBacklogUnderAQuota,
+  postgresDroppedCommit
                   streams with Kafka and PostgreSQL
   upgrade         Raft and a stream on nodes of each release, which are drained or killed and replaced by today's
   releasesAgree   500 seeds of each kind of input, from tables to policies, on the last two releases and today's code

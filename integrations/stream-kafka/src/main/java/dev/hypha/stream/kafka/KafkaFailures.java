@@ -54,11 +54,20 @@ final class KafkaFailures {
         String reason = switch (causes.getLast()) {
             case UnknownTopicOrPartitionException _ -> " does not exist; create it";
             case TimeoutException _ -> " does not answer; check the brokers, their addresses and security.protocol";
-            case ProducerFencedException _, InvalidProducerEpochException _, InvalidTxnStateException _ ->
+            case Throwable _
+            when isAbort(failure) ->
                 " has aborted a transaction; if that keeps happening, raise the property transaction.timeout.ms";
             case Throwable other -> " is not available: " + other.getMessage();
         };
         return new IOException(topic + reason, failure);
+    }
+
+    /// Whether the brokers have ended the producer's transaction.
+    static boolean isAbort(Exception failure) {
+        Throwable root = causes(failure).getLast();
+        return root instanceof ProducerFencedException
+                || root instanceof InvalidProducerEpochException
+                || root instanceof InvalidTxnStateException;
     }
 
     /// Why the brokers or the client refuse a record, if the failure is one that a record can cause.

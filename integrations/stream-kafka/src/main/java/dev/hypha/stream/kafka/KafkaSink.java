@@ -1,6 +1,7 @@
 package dev.hypha.stream.kafka;
 
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.StreamException;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.TransactionalSink;
 import java.io.IOException;
@@ -11,22 +12,26 @@ import org.apache.kafka.common.KafkaException;
 
 /// A sink that writes a record for each result to an existing topic. A result is the value of its record, or a whole
 /// [KafkaRecord]. By default values are JSON, unless they are `String` or `byte[]`. A `BrokenRecord` is written as it
-/// was
-/// read. Immutable.
+/// was read. Immutable.
 ///
 /// With exactly once, consumers need `isolation.level=read_committed`. No transaction is open between publications.
 public final class KafkaSink<T> implements TransactionalSink<T> {
     static final String MARKERS = "hypha-stream-markers";
 
     private static final String TIMEOUT = "transaction.timeout.ms";
-    private static final String TIMEOUT_MILLIS = "30000";
+    private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(30);
 
     private final Topic topic;
     private final Topic markers;
     private final Optional<KeyField> key;
     private final Formats formats;
+    private final TransactionTimeouts timeouts;
 
     private KafkaSink(Topic topic, Topic markers, Optional<KeyField> key, Formats formats) {
+        this(topic, markers, key, formats, USUAL_TIMEOUT);
+    }
+
+    private KafkaSink(Topic topic, Topic markers, Optional<KeyField> key, Formats formats, Duration timeout) {
         if (topic.name().equals(markers.name())) {
             throw new IllegalArgumentException(
                     "results and markers need different topics, both were '" + topic.name() + "'");
@@ -35,6 +40,7 @@ public final class KafkaSink<T> implements TransactionalSink<T> {
         this.markers = markers;
         this.key = key;
         this.formats = formats;
+        this.timeouts = new TransactionTimeouts(timeout);
     }
 
     /// Writes records that have no keys, unless the results are [KafkaRecord]s.
@@ -64,6 +70,11 @@ public final class KafkaSink<T> implements TransactionalSink<T> {
         return new KafkaSink<>(topic, new Topic(topic.cluster(), markerTopic), key, formats);
     }
 
+    /// For tests: another default of the timeout. The property would also keep it from growing.
+    KafkaSink<T> usualTimeout(Duration timeout) {
+        return new KafkaSink<>(topic, markers, key, formats, timeout);
+    }
+
     @Override
     public void check(DataType<T> type) {
         topic.cluster().check();
@@ -77,16 +88,34 @@ public final class KafkaSink<T> implements TransactionalSink<T> {
 
     @Override
     public TransactionalSink.Transactions<T> openTransactions(Sink.Context<T> context) throws IOException {
+        Optional<Duration> longer = timeouts.longer(context.lane());
+        if (longer.isPresent()) {
+            try {
+                return openTransactions(context, longer.get());
+            } catch (StreamException e) {
+                timeouts.reset(context.lane()); // the brokers may not allow so much; any other refusal comes again
+            }
+        }
+        return openTransactions(context, timeouts.usual());
+    }
+
+    private TransactionalSink.Transactions<T> openTransactions(Sink.Context<T> context, Duration timeout)
+            throws IOException {
         String id = "hypha." + context.lane();
         return opening(() -> LaneTransactions.open(
-                writer(context, Map.of("transactional.id", id, TIMEOUT, TIMEOUT_MILLIS)),
+                writer(context, Map.of("transactional.id", id, TIMEOUT, millis(timeout))),
                 new Marker(markers, context.lane()),
-                id));
+                id,
+                timeouts));
+    }
+
+    private static String millis(Duration time) {
+        return Long.toString(time.toMillis());
     }
 
     @Override
     public Optional<Duration> transactionTimeout() {
-        return Optional.of(Duration.ofMillis(Long.parseLong(topic.cluster().plain(TIMEOUT, TIMEOUT_MILLIS))));
+        return Optional.of(Duration.ofMillis(Long.parseLong(topic.cluster().plain(TIMEOUT, millis(timeouts.usual())))));
     }
 
     private TopicWriter<T> writer(Sink.Context<T> context, Map<String, String> properties)

@@ -2,6 +2,7 @@ package dev.hypha.stream.kafka;
 
 import dev.hypha.stream.spi.TransactionalSink;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
 
@@ -13,16 +14,19 @@ import org.apache.kafka.common.KafkaException;
 final class LaneTransactions<T> implements TransactionalSink.Transactions<T> {
     private final TopicWriter<T> writer;
     private final Marker marker;
+    private final TransactionTimeouts timeouts;
     private long published;
 
-    private LaneTransactions(TopicWriter<T> writer, Marker marker, long published) {
+    private LaneTransactions(TopicWriter<T> writer, Marker marker, TransactionTimeouts timeouts, long published) {
+        this.timeouts = timeouts;
         this.writer = writer;
         this.marker = marker;
         this.published = published;
     }
 
     /// Takes over a writer, and closes it if opening fails.
-    static <T> LaneTransactions<T> open(TopicWriter<T> writer, Marker marker, String transactionalId)
+    static <T> LaneTransactions<T> open(
+            TopicWriter<T> writer, Marker marker, String transactionalId, TransactionTimeouts timeouts)
             throws IOException {
         LaneTransactions<T> opened = null;
         try (TopicAdmin admin = new TopicAdmin(writer.topic())) {
@@ -31,7 +35,7 @@ final class LaneTransactions<T> implements TransactionalSink.Transactions<T> {
             Marker.Content last = marker.read();
             writer.offsets().putAll(hanging.settle(admin, last));
             writer.opened();
-            opened = new LaneTransactions<>(writer, marker, last.number());
+            opened = new LaneTransactions<>(writer, marker, timeouts, last.number());
             return opened;
         } catch (KafkaException e) {
             throw KafkaFailures.passing(writer.topic(), e);
@@ -52,8 +56,18 @@ final class LaneTransactions<T> implements TransactionalSink.Transactions<T> {
 
     @Override
     public void publish(long number, Iterable<T> results) throws IOException, InterruptedException {
-        if (number > published) {
+        if (number <= published) {
+            return;
+        }
+        long begun = System.nanoTime();
+        try {
             writer.use(() -> commit(number, results));
+            timeouts.reset(marker.lane());
+        } catch (IOException e) {
+            if (KafkaFailures.isAbort(e)) {
+                timeouts.aborted(marker.lane(), Duration.ofNanos(System.nanoTime() - begun));
+            }
+            throw e;
         }
     }
 

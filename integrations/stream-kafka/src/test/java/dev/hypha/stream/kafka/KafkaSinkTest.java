@@ -12,16 +12,19 @@ import dev.hypha.stream.TransactionalSinkContract;
 import dev.hypha.stream.View;
 import dev.hypha.stream.spi.RefusedResultsException;
 import dev.hypha.stream.spi.Sink;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.text.Options;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +84,27 @@ class KafkaSinkTest extends TransactionalSinkContract {
                     .get();
         }
         assertHas(assertThrows(StreamException.class, () -> sink().openTransactions(context(0))), "is not a number");
+    }
+
+    @Test
+    void aTransactionThatIsAlwaysTooSlowGetsMoreTime() throws Exception {
+        KafkaSink<View> hasty = sink().usualTimeout(Duration.ofMillis(500));
+        List<View> views = Jobs.views(0, 3);
+        Iterable<View> slow = () -> views.stream()
+                .peek(_ -> LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()))
+                .iterator();
+
+        Await.until(() -> {
+            try (var lane = hasty.openTransactions(context(0))) {
+                lane.publish(1, slow);
+                return true;
+            } catch (IOException e) {
+                return false;
+            }
+        });
+
+        assertEquals(Set.copyOf(views), Set.copyOf(visible()));
+        assertEquals(3, visible().size());
     }
 
     @Test

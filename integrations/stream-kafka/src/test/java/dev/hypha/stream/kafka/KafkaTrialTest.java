@@ -3,6 +3,7 @@ package dev.hypha.stream.kafka;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.testkit.internal.Await.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.checkpoint.FileCheckpointStore;
@@ -31,11 +32,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Kills of jobs and of the broker, and silent partitions. `-Dhypha.trial=true` runs the full length, and judges times.
 @Timeout(240)
@@ -111,6 +116,46 @@ class KafkaTrialTest {
         int aborted = broker.records(output, "read_uncommitted").size() - taken.size();
         assertTrue(aborted > 0, "no kill was within a transaction");
         report(kills + " kills, " + sent + " results once each or set aside, " + aborted + " aborted records");
+    }
+
+    /// Much larger as JSON than in a checkpoint.
+    record Reading(int sensorId, int temperatureCelsius, int relativeHumidity, boolean isLow, boolean isOpen) {}
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    @Timeout(900)
+    void kafkaBacklogUnderAQuota(int workers) throws Exception {
+        int results = Trial.size(20_000, 300_000);
+        ClientQuotaAlteration quota = new ClientQuotaAlteration(
+                new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, output)),
+                List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 400_000.0)));
+        broker.ask(admin -> admin.alterClientQuotas(List.of(quota)).all());
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            broker.send(input, partition, Jobs.views(0, results / PARTITIONS));
+        }
+
+        long begun = System.nanoTime();
+        try (RunningStream job = StreamJob.of((in, out) -> in.events("in", View.class)
+                        .map(Reading.class, _ -> new Reading(7, 21, 40, false, false))
+                        .to(out.sink("out")))
+                .source("in", KafkaSource.of(broker.cluster, input))
+                .sink("out", KafkaSink.into(broker.cluster.property("client.id", output), output))
+                .workers(workers)
+                .exactlyOnce(new MemoryCheckpointStore(), Duration.ofSeconds(5))
+                .start()) {
+            while (broker.records(output, "read_committed").size() < results) {
+                assertFalse(job.progress().phase().isEnd(), job.progress()::line);
+                Thread.sleep(2_000);
+            }
+        }
+
+        assertEquals(results, broker.records(output, "read_committed").size());
+        report("%d results on %d workers in %.0f s, %d records written"
+                .formatted(
+                        results,
+                        workers,
+                        Trial.secondsSince(begun),
+                        broker.records(output, "read_uncommitted").size()));
     }
 
     @Test

@@ -53,7 +53,8 @@ final class Outbox implements Operator, Closeable {
                 context.job().plan().sink(step) instanceof TransactionalSink<?> sink
                         ? sink.transactionTimeout()
                         : Optional.empty(),
-                BYTES_MAX / 2);
+                BYTES_MAX / 2,
+                context.workers());
         this.publisher = new Publisher(step, context, lane, unverified, transactionSize);
         if (context.restores(step)) {
             context.base()

@@ -6,7 +6,9 @@ import java.util.Optional;
 /// How many bytes of results one checkpoint should have, so that a sink with a timeout can publish them in one
 /// transaction. It begins small, because a transaction that is too large cannot be divided later.
 final class TransactionSize {
-    private static final long FIRST_BYTES = 2 << 20;
+    /// For all workers, which may share a quota. As JSON, results can be many times as large as they are stored.
+    private static final long FIRST_BYTES = 512 << 10;
+
     private static final long BYTES_MIN = 64 << 10;
 
     /// A checkpoint may get twice its size, and the sink may become slower.
@@ -19,10 +21,10 @@ final class TransactionSize {
     private volatile long bytes;
 
     /// @param timeout empty if the sink has none
-    TransactionSize(Optional<Duration> timeout, long bytesMax) {
+    TransactionSize(Optional<Duration> timeout, long bytesMax, int workers) {
         this.bytesMax = bytesMax;
         this.wantedMillis = timeout.map(Duration::toMillis).orElse(Long.MAX_VALUE) / TIMEOUT_DIVISOR;
-        this.bytes = timeout.isPresent() ? Math.min(FIRST_BYTES, bytesMax) : bytesMax;
+        this.bytes = timeout.isPresent() ? Math.min(Math.max(BYTES_MIN, FIRST_BYTES / workers), bytesMax) : bytesMax;
     }
 
     long bytes() {

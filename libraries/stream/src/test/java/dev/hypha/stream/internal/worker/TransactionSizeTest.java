@@ -15,7 +15,7 @@ class TransactionSizeTest {
     @ParameterizedTest
     @ValueSource(longs = {150, 400, 5_000, 100_000})
     void noTransactionMeetsItsTimeoutAndNoneStaysNeedlesslySmall(long bytesPerMilli) {
-        TransactionSize size = new TransactionSize(Optional.of(Duration.ofSeconds(30)), MAX);
+        TransactionSize size = new TransactionSize(Optional.of(Duration.ofSeconds(30)), MAX, 1);
         for (int checkpoint = 0; checkpoint < 8; checkpoint++) {
             long largest = 2 * size.bytes();
             assertTrue(largest / bytesPerMilli < 30_000);
@@ -27,8 +27,15 @@ class TransactionSizeTest {
     }
 
     @Test
+    void theFirstTransactionsOfAllWorkersTogetherAreAsSmallAsThatOfOne() {
+        Optional<Duration> timeout = Optional.of(Duration.ofSeconds(30));
+
+        assertEquals(new TransactionSize(timeout, MAX, 1).bytes(), 8 * new TransactionSize(timeout, MAX, 8).bytes());
+    }
+
+    @Test
     void aSinkWithoutATimeoutKeepsTheLargestSize() {
-        TransactionSize size = new TransactionSize(Optional.empty(), MAX);
+        TransactionSize size = new TransactionSize(Optional.empty(), MAX, 1);
 
         size.published(MAX, 3_600_000);
 
