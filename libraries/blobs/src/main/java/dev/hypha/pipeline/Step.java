@@ -114,8 +114,15 @@ final class Step<T> {
 
     <R, E extends Exception> void run(Pipeline.Handler<? super T, ? super R, E> handler)
             throws E, InterruptedException {
-        context.lineage.stepBegins(open);
         try (StepProgress progress = new StepProgress(context, number, inputs.total())) {
+            run(handler, progress);
+        }
+    }
+
+    private <R, E extends Exception> void run(Pipeline.Handler<? super T, ? super R, E> handler, StepProgress progress)
+            throws E, InterruptedException {
+        context.lineage.stepBegins(open);
+        try {
             do {
                 outcomes = context.scope
                         .eachInput(new Tasks(), task -> callOf(task, progress))
@@ -147,7 +154,7 @@ final class Step<T> {
             }
             throw e;
         } finally {
-            stop();
+            stop(progress);
         }
     }
 
@@ -299,11 +306,9 @@ final class Step<T> {
             return;
         }
         unfinished--;
-        task.hasFailed = outcome instanceof Outcome.Failed;
         inputs.ended(task.input);
-        progress.count(task, 1);
+        progress.ended(task, outcome);
         if (outcome instanceof Outcome.Failed<Object>(var _, var failure)) {
-            task.shown.ifPresent(it -> it.fail(failure));
             if (onFailure == OnFailure.CANCEL) {
                 progress.keep(task, failure);
                 progress.throwIfFailed();
@@ -347,7 +352,7 @@ final class Step<T> {
     private boolean repeatStale(StepProgress progress) {
         List<Task> stale = results.takeStale();
         for (Task each : stale) {
-            progress.count(each, -1);
+            progress.takeBack(each);
             unfinished++;
             repeat(each);
         }
@@ -388,8 +393,8 @@ final class Step<T> {
 
     // ---- the end
 
-    /// Cancels what still runs, and ends the values that the program will never get.
-    private void stop() {
+    /// Cancels what still runs, counts those inputs, and ends the values that the program will never get.
+    private void stop(StepProgress progress) {
         isStopping = true;
         context.lineage.stepEnded();
         context.scope.running().forEach(JoinHandle::cancel);
@@ -400,8 +405,11 @@ final class Step<T> {
                     break;
                 }
                 InputOutcome<Task, Object> ended = outcomes.next();
-                if (ended.input().hasInput() && ended.outcome() instanceof Outcome.Success<Object>(var result)) {
-                    adopt(ended.input(), result);
+                if (ended.input().hasInput()) {
+                    progress.ended(ended.input(), ended.outcome());
+                    if (ended.outcome() instanceof Outcome.Success<Object>(var result)) {
+                        adopt(ended.input(), result);
+                    }
                 }
             } catch (CancellationException e) {
                 wasInterrupted |= Thread.interrupted();

@@ -66,15 +66,24 @@ final class StepProgress implements AutoCloseable {
         return () -> "a lost result of " + title;
     }
 
-    /// @param sign -1 if a task runs again
-    void count(Task task, int sign) {
+    /// Counts the inputs of a task that has its outcome.
+    void ended(Task task, Outcome<?> outcome) {
         int inputs = task.position.count();
-        (task.hasFailed ? failed : succeeded).addAndGet((long) sign * inputs);
-        if (task.hasFailed && sign < 0) {
-            task.shown.ifPresent(BatchCall::repeat);
+        task.hasFailed = outcome instanceof Outcome.Failed;
+        (task.hasFailed ? failed : succeeded).addAndGet(inputs);
+        if (outcome instanceof Outcome.Failed<?>(var _, var failure)) {
+            task.shown.ifPresent(it -> it.fail(failure, inputs));
         }
         if (inputs > inputsPerCall) {
             inputsPerCall = inputs;
+        }
+    }
+
+    /// Takes back [#ended], because the task runs again.
+    void takeBack(Task task) {
+        (task.hasFailed ? failed : succeeded).addAndGet(-task.position.count());
+        if (task.hasFailed) {
+            task.shown.ifPresent(BatchCall::repeat);
         }
     }
 

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What the console of a run gets of its scopes and steps.
 class BatchBoardTest {
+    private static final Semaphore OTHER_HAS_BEGUN = new Semaphore(0);
+
     private final BatchBoard board = new BatchBoard();
 
     @AutoClose
@@ -56,6 +59,18 @@ class BatchBoardTest {
     static int hang(String password) throws InterruptedException {
         new CountDownLatch(1).await();
         return password.length();
+    }
+
+    /// The first chunk fails when another one has begun. The others never end.
+    @DistributedFunction(idempotent = true)
+    static List<Integer> failOrHang(List<Integer> numbers) throws InterruptedException {
+        if (numbers.contains(1)) {
+            OTHER_HAS_BEGUN.acquire();
+            throw new IllegalArgumentException("not the first");
+        }
+        OTHER_HAS_BEGUN.release();
+        new CountDownLatch(1).await();
+        return numbers;
     }
 
     @BeforeEach
@@ -154,6 +169,19 @@ class BatchBoardTest {
         assertEquals(List.of("input 3: number=-5"), names(batch(2).failures()));
         assertEquals(new ProgressFigures(2_500, 2_500, 0, 0), batch(3).summary().figures());
         Await.value(() -> names(batch(3).slowest()), slowest -> slowest.contains("inputs 1 to 1000"));
+    }
+
+    @Test
+    void aStepThatEndsEarlyCountsTheInputsThatItCancels(@TempDir Path folder) {
+        // Chunks that are remembered have 1,000 inputs.
+        try (Pipeline pipeline = Pipeline.on(runtime).remember(folder)) {
+            assertThrows(
+                    PipelineException.class,
+                    () -> pipeline.mapInChunks(Steps.upTo(1_500), BatchBoardTestCalls::failOrHang));
+        }
+
+        assertEquals(new BatchCounts(0, 0, 1_500, 500, 0), batch(1).summary().counts());
+        assertEquals(List.of("inputs 1 to 1000"), names(batch(1).failures()));
     }
 
     @Test

@@ -205,8 +205,8 @@ public final class Batch {
         repeated++;
     }
 
-    synchronized void cancelled() {
-        cancelled++;
+    synchronized void cancelled(int inputs) {
+        cancelled += inputs;
     }
 
     synchronized void succeeded(InputRun run) {

@@ -85,7 +85,7 @@ public final class BatchCall {
             if (failure.isEmpty()) {
                 batch.succeeded(run(ran(), Progress.NONE, Optional.empty()));
             } else if (!batch.isStep()) {
-                fail(failure.get());
+                fail(failure.get(), 1);
             } else if (MissingInput.isCauseOf(failure.get())) { // its pipeline spawns it again
                 batch.repeated();
             }
@@ -93,9 +93,11 @@ public final class BatchCall {
     }
 
     /// Lists the input as failed. A step calls this, as only it knows whether it will spawn the call again.
-    public void fail(Failure failure) {
+    ///
+    /// @param inputs how many the call has got, which is more than one for a chunk
+    public void fail(Failure failure, int inputs) {
         if (failure instanceof Failure.Cancelled) {
-            batch.cancelled(); // not listed, as the hundreds that a failure cancels would hide it
+            batch.cancelled(inputs); // not listed, as the hundreds that a failure cancels would hide it
             return;
         }
         String message = failure.message();
