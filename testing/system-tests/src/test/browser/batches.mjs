@@ -16,7 +16,7 @@ await inBrowser(async (page) => {
   await figure("Total", number(inputs));
   await figure("Remembered", 40);
   await figure("Failed", inputs / 100);
-  await figure("Time left", "\\d+ (s|min)");
+  await figure("Time left", "(unknown|[1-9]\\d* (s|min))"); // a number only on a very slow machine
   await table("Running longest").getByRole("link", { name: `parcel-${Math.floor(inputs / 3)}`, exact: true }).waitFor();
   await table("Batches").getByRole("row", { name: /1\. Parcels.weigh.*done.*40 of 40/ }).waitFor();
   await inspect(page, "batch");

@@ -45,6 +45,16 @@ class ProgressLineTest {
     }
 
     @Test
+    void stragglersGetNoEstimateOfZero() {
+        Duration elapsed = Duration.ofSeconds(10);
+        assertEquals(
+                "[=================== ] 99 % 1,000 of 1,002, 100/s", new ProgressText(1000, 1002, 0, "").line(elapsed));
+        assertEquals(
+                "[=================== ] 95 % 1,000 of 1,050, 100/s, 1 s left",
+                new ProgressText(1000, 1050, 0, "").line(elapsed));
+    }
+
+    @Test
     void aTerminalHasOneLineWithTextAboveIt() {
         ProgressLine line = line(true, new ProgressText(0, 0, 0, "Köln 👩‍💻.csv"));
         line.redraw(12);

@@ -57,7 +57,8 @@ class BatchConsoleTest extends RunFixture {
         killTheWorkerOf(2 * INPUTS / 3, console, run);
         JsonNode held = console.await("batches/2", it -> it.at("/batch/done").asInt() == INPUTS - 1);
         assertEquals(INPUTS, held.at("/batch/total").asInt());
-        assertTrue(held.at("/batch/leftSeconds").isNumber(), held::toString);
+        JsonNode left = held.at("/batch/leftSeconds"); // a number only on a very slow machine
+        assertTrue(left.isNull() || left.asDouble() >= 1, held::toString);
         Files.createFile(folder.resolve("gate-2"));
         run.await("all are weighed");
 

@@ -32,12 +32,14 @@ public record ProgressFigures(long done, long total, long failed, long remembere
                 : Optional.empty();
     }
 
-    /// In whole seconds. Empty without a speed or a total, and when nothing is left.
+    /// In whole seconds. Empty without a speed or a total, and when nothing is left. Also empty instead of zero, as the
+    /// mean speed says nothing about the last few units, which may be stragglers.
     ///
     /// @param elapsed since the work began
     public Optional<Duration> left(Duration elapsed) {
         return perSecond(elapsed)
                 .filter(_ -> done < total)
-                .map(speed -> Duration.ofSeconds(Math.round((total - done) / speed)));
+                .map(speed -> Duration.ofSeconds(Math.round((total - done) / speed)))
+                .filter(Duration::isPositive);
     }
 }
