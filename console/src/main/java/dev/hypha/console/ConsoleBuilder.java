@@ -233,11 +233,7 @@ public final class ConsoleBuilder {
             server.setHttpsConfigurator(new HttpsSetup(key.get(), authorities, new SecureRandom()));
             return server;
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "HYP-API-009 the console cannot listen at "
-                            + address.getAddress().getHostAddress() + ":" + address.getPort() + " (" + e.getMessage()
-                            + "); choose another port, or 0 for any free one",
-                    e);
+            throw new UncheckedIOException(ConsoleAddress.cannotListen(address, e), e);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.hypha.distribution;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -146,14 +147,15 @@ class BatchConsoleTest extends RunFixture {
     }
 
     @Test
-    @Tag("long")
-    void aPortThatIsTakenEndsTheRunBeforeItsProgram() throws Exception {
+    void aPortThatIsTakenEndsTheRunBeforeItsWorkersStart() throws Exception {
+        Path logOfWorker = folder.resolve("worker-gc.log");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertHas(
-                    parcels("--workers=1", "--console-port", taken.getLocalPort())
+                    parcels("--workers=1", "-J-Xlog:gc:file=" + logOfWorker, "--console-port", taken.getLocalPort())
                             .endsWith(1),
                     "hypha: HYP-API-009 the console cannot listen at 127.0.0.1:" + taken.getLocalPort(),
                     "with --console-port");
         }
+        assertFalse(Files.exists(logOfWorker));
     }
 }

@@ -1,5 +1,7 @@
 package dev.hypha.spi.internal;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 
 /// An address under which users reach a console. Commands check it before they start anything.
@@ -14,6 +16,13 @@ public final class ConsoleAddress {
             throw new IllegalArgumentException(
                     "HYP-API-009 an address looks like https://tools.example.org/hypha/, was '" + url + "'");
         }
+    }
+
+    /// The message for an address that cannot be bound.
+    public static String cannotListen(InetSocketAddress address, IOException cause) {
+        return "HYP-API-009 the console cannot listen at "
+                + address.getAddress().getHostAddress() + ":" + address.getPort() + " (" + cause.getMessage()
+                + "); choose another port, or 0 for any free one";
     }
 
     /// The first page, with a token that signs its user in. Without a last slash, it would look for its files one

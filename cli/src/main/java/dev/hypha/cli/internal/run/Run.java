@@ -93,6 +93,9 @@ final class Run extends Launcher {
             end(command.equals(Thread.currentThread()) || MainMethod.runsOnThisThread());
             detached.ifPresent(DetachedRun::noteProgress);
         });
+        if (console.isWanted()) {
+            RunConsole.checkPort(console);
+        }
         workers.launch(description);
         program.install();
         RunLog.adopt(program.jars());
