@@ -42,6 +42,9 @@ async function openStock() {
 async function timesAndNumbers() {
   await see("72057594037927937 = 72,057,594,037,927,937, many, [1234.567890123456789012]");
   assert.match(await page.locator("time").innerText(), /^Feb [23], 2020, \d\d:\d\d:06 [A-Z]+/);
+  stock = '{"articles": [], "total": 3.0, "price": [1.10, 0.00, 2.50E+7, 1.0E-4, 100]}';
+  await update();
+  await see("3 = 3, few, [[1.10,0.00,2.50E+7,0.0001,100]]");
 }
 
 async function rowsStayUnderThePointerAndTheFocus() {
