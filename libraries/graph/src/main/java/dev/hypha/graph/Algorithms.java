@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -101,7 +102,7 @@ final class Algorithms {
         return UnitPart.parse(name).filter(_ -> !all().containsKey(name));
     }
 
-    static GraphProgram create(String name, Map<String, String> parameters, VertexIds ids) {
+    static GraphProgram create(String name, Map<String, String> parameters, VertexIds ids, Consumer<String> warnings) {
         Map<String, AlgorithmProvider> all = all();
         unitOf(name).ifPresent(part -> {
             all.clear();
@@ -118,6 +119,9 @@ final class Algorithms {
                     Kind.SPECIFICATION,
                     "algorithm.name is one of " + all.keySet() + ", was '" + name + "'" + Providers.REMEDY);
         }
-        return new Options("algorithm", parameters, ids).make(it -> provider.create(it.only(provider.parameters())));
+        Options options = new Options("algorithm", parameters, ids);
+        GraphProgram program = options.make(it -> provider.create(it.only(provider.parameters())));
+        options.warningOnIds().ifPresent(warnings);
+        return program;
     }
 }

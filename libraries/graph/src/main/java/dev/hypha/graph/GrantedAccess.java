@@ -4,6 +4,7 @@ import dev.hypha.graph.internal.Batches;
 import dev.hypha.graph.internal.EngineAccess;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Gives the engine access to the non-public parts of this package, and nobody else. [EngineAccess] loads it by its
 /// name.
@@ -19,8 +20,8 @@ final class GrantedAccess extends EngineAccess {
     }
 
     @Override
-    public GraphProgram program(JobSpec spec, VertexIds ids) {
-        return spec.openProgram(ids);
+    public GraphProgram program(JobSpec spec, VertexIds ids, Consumer<String> warnings) {
+        return spec.openProgram(ids, warnings);
     }
 
     @Override

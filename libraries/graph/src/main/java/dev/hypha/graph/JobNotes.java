@@ -4,6 +4,7 @@ import dev.hypha.graph.internal.edges.BucketEdges;
 import dev.hypha.graph.internal.edges.EdgeParts;
 import dev.hypha.graph.internal.edges.SourceWarnings;
 import dev.hypha.graph.internal.edges.TextIdFiles;
+import dev.hypha.graph.internal.edges.UnreadIds;
 import dev.hypha.graph.internal.engine.IgnoredWeights;
 import dev.hypha.spi.internal.ObjectPath;
 import java.nio.file.Path;
@@ -25,7 +26,8 @@ public final class JobNotes {
         List<String> notes = new ArrayList<>(onSink(spec).stream().toList());
         GraphSource source = spec.openSource();
         if (Algorithms.unitOf(spec.algorithm()).isEmpty()) {
-            IgnoredWeights.warning(source, spec.openProgram()).ifPresent(notes::add);
+            GraphProgram program = spec.openProgram(UnreadIds.of(source), notes::add);
+            IgnoredWeights.warning(source, program).ifPresent(notes::add);
         }
         notes.addAll(Namesakes.of(spec));
         if (TextIdFiles.filesOf(source) instanceof BucketEdges) {

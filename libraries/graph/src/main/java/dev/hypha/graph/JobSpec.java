@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// A job as data, which can be written to a file, sent to a cluster, and run there by any node.
 ///
@@ -155,7 +156,7 @@ public record JobSpec(
                 .map(UnreadIds::of)
                 .orElseGet(() -> "text".equals(from.get("ids")) ? UnreadIds.TEXTS : VertexIds.NUMBERS);
         if (Algorithms.unitOf(which).isEmpty()) {
-            problems.of("algorithm", () -> Algorithms.create(which, with, ids))
+            problems.of("algorithm", () -> Algorithms.create(which, with, ids, _ -> {}))
                     .ifPresent(program -> problems.check(
                             graph.weighted() || !Needs.requiresWeights(program),
                             "graph.weighted is false, and " + which + " needs weights"));
@@ -198,7 +199,12 @@ public record JobSpec(
     ///
     /// @return a new program
     GraphProgram openProgram(VertexIds ids) {
-        return Algorithms.create(algorithm, parameters, ids);
+        return openProgram(ids, _ -> {});
+    }
+
+    /// Creates the program, and passes on what is doubtful about the use of its parameters.
+    GraphProgram openProgram(VertexIds ids, Consumer<String> warnings) {
+        return Algorithms.create(algorithm, parameters, ids, warnings);
     }
 
     /// Opens the destination of the results.

@@ -18,6 +18,10 @@ public final class Options {
     private final VertexIds ids;
     private final Problems problems = new Problems();
 
+    // How the values were read, which tells whether a provider knows of text ids.
+    private final Set<String> requiredNumbers = new TreeSet<>();
+    private boolean hasAskedForVertices;
+
     Options(String path, Map<String, String> values) {
         this(path, values, VertexIds.NUMBERS);
     }
@@ -46,6 +50,16 @@ public final class Options {
         }
         problems.refuse();
         return made.orElseThrow();
+    }
+
+    /// Warns if a provider may have taken a text id for the number of a vertex. Call this after [#make].
+    Optional<String> warningOnIds() {
+        if (ids.equals(VertexIds.NUMBERS) || hasAskedForVertices || requiredNumbers.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Warnings.OTHER_WORK + " the ids are texts, and the algorithm's provider reads "
+                + requiredNumbers + " by Options.number; if that is an id, the job uses another vertex than the one of"
+                + " that name. Read an id by Options.vertex, and another number by Options.number with a default");
     }
 
     private void problem(String key, String what) {
@@ -94,11 +108,12 @@ public final class Options {
         return text.orElse("");
     }
 
-    /// A required whole number.
+    /// A required whole number. For the id of a vertex, use [#vertex].
     ///
     /// @param key its key
     /// @return the number
     public long number(String key) {
+        requiredNumbers.add(key);
         if (find(key).isEmpty()) {
             problem(key, "is missing");
             return 0;
@@ -111,6 +126,7 @@ public final class Options {
     /// @param key the key
     /// @return the vertex's [number][VertexIds]
     public long vertex(String key) {
+        hasAskedForVertices = true;
         return find(key).map(id -> numberOf(key, id)).orElseGet(() -> number(key));
     }
 
@@ -119,6 +135,7 @@ public final class Options {
     /// @param key the key
     /// @return the numbers of the vertices; empty without the key
     public List<Long> vertices(String key) {
+        hasAskedForVertices = true;
         Optional<List<String>> listed = find(key).map(ListText::split);
         if (listed.filter(List::isEmpty).isPresent()) {
             problem(key, "is a list of ids such as [1, 2], was '" + text(key) + "'");
@@ -130,6 +147,7 @@ public final class Options {
     ///
     /// @return ids that are valid on workers; elsewhere their numbers have no meaning
     public VertexIds vertexIds() {
+        hasAskedForVertices = true;
         return ids;
     }
 

@@ -3,6 +3,7 @@ package dev.hypha.graph;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.graph.algorithms.BreadthFirstSearch;
 import dev.hypha.local.LocalRuntime;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,6 +75,47 @@ class JobWarningsTest {
         public String name() {
             return "triangles";
         }
+    }
+
+    /// `hop`: a search whose provider reads its `source` as a number, as it had to before there were text ids.
+    public static final class Hop implements AlgorithmProvider {
+        @Override
+        public String name() {
+            return "hop";
+        }
+
+        @Override
+        public Set<String> parameters() {
+            return Set.of("source", "start");
+        }
+
+        @Override
+        public GraphProgram create(Options parameters) {
+            long source = parameters.number("source");
+            return new BreadthFirstSearch(parameters.find("start").isPresent() ? parameters.vertex("start") : source);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {name: hop, source: 1}           | ', ids: text' | 1
+            {name: hop, source: 1}           | ''            | 0
+            {name: hop, source: 1, start: 1} | ', ids: text' | 0
+            {name: bfs, source: 1}           | ', ids: text' | 0
+            {name: cdlp, iterations: 2}      | ', ids: text' | 0
+            {name: pagerank, iterations: 2}  | ', ids: text' | 0
+            """)
+    void aProviderThatMayTakeATextIdForANumberIsToldOfVertex(String algorithm, String ids, int count) throws Exception {
+        Path edges = Files.writeString(folder.resolve("edges"), "from,to\n1,2\n2,3\n");
+        JobSpec spec = JobFile.parse(
+                "{name: hop, source: {type: edges, path: '%s'%s}, algorithm: %s, sink: none}".formatted(edges, ids, algorithm));
+        SubmittedJob job = GraphCluster.submit(runtime, spec);
+
+        assertEquals(3, job.join().vertices());
+        List<String> warnings = job.log(0).warnings();
+        assertEquals(count, warnings.size(), warnings::toString);
+        warnings.forEach(warning -> assertHas(warning, "HYP-GRAPH-012", "[source]", "Options.vertex"));
+        assertEquals(warnings, JobNotes.of(spec));
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import dev.hypha.graph.VertexIds;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The access that the engine has to public types, and programs do not have.
 ///
@@ -53,7 +54,7 @@ public abstract class EngineAccess {
     public abstract GraphSource source(JobSpec spec);
 
     /// Creates the program of a job.
-    public abstract GraphProgram program(JobSpec spec, VertexIds ids);
+    public abstract GraphProgram program(JobSpec spec, VertexIds ids, Consumer<String> warnings);
 
     /// Warns of each provider that a job may mean, and does not get.
     public abstract List<String> namesakes(JobSpec spec);

@@ -115,7 +115,7 @@ public final class EngineFunctions {
             GraphSource source = access().source(spec);
             SourceWarnings.of(source).forEach(master::note);
             ExecutionPlan plan = ExecutionPlan.of(spec);
-            GraphProgram program = access().program(spec, UnreadIds.of(source));
+            GraphProgram program = access().program(spec, UnreadIds.of(source), master::note);
             IgnoredWeights.warning(source, program).ifPresent(master::note);
             access().namesakes(spec).forEach(master::note);
             int supersteps = access().supersteps(plan);
@@ -235,7 +235,7 @@ public final class EngineFunctions {
         Partitioner partitioner = Partitioner.of(spec.execution().partitioner());
         return new Worker.Job(
                 access().source(spec),
-                ids -> access().program(spec, ids),
+                ids -> access().program(spec, ids, _ -> {}), // the driver has warned
                 access().sink(spec),
                 (source, assignment, needs, space, links) -> {
                     Topology part = TopologyLoader.load(
