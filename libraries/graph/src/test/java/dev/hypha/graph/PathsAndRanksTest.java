@@ -187,6 +187,24 @@ class PathsAndRanksTest {
         assertTrue(result.supersteps() <= 50, result::toString);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aChainOfSmallCyclesTakesAFewSuperstepsForEachVertex(int workers) throws InterruptedException {
+        GraphSource pairs = Jobs.graph(IntStream.range(1, 400)
+                .mapToObj(id -> id + " " + (id + 1) + (id % 2 == 1 ? ", " + (id + 1) + " " + id : ""))
+                .collect(Collectors.joining(", ")));
+        Map<Long, Object> labels = new ConcurrentHashMap<>();
+
+        JobResult result = GraphJob.of(pairs, new StrongComponents())
+                .workers(workers)
+                .sink(GraphSink.callback(labels::put))
+                .run();
+
+        assertEquals(400, labels.size());
+        labels.forEach((id, label) -> assertEquals(id % 2 == 1 ? id : id - 1, label));
+        assertTrue(result.supersteps() <= 2_000, result::toString);
+    }
+
     @Test
     void aKillWhileLabelsJumpChangesNoComponent() throws InterruptedException {
         for (int seed = 0; seed < 10; seed++) {

@@ -7,6 +7,7 @@ import dev.hypha.graph.Superstep;
 import dev.hypha.graph.ValueType;
 import dev.hypha.graph.VertexIds;
 import dev.hypha.graph.VertexProgram;
+import dev.hypha.graph.internal.edges.LongIndex;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -15,16 +16,19 @@ import java.util.stream.StreamSupport;
 /// identified by its smallest id.
 ///
 /// Three phases repeat until all vertices have a component (Orzan, 2004). Vertices without incoming or outgoing edges
-/// are trimmed. Then the smallest id spreads forwards. A vertex that has kept its own id collects, backwards, those
-/// that have got it. Each superstep goes one edge further, so long paths take many.
-public record StrongComponents() implements VertexProgram<StrongComponents.State, Long> {
+/// are trimmed. Then the id with the smallest hash spreads forwards. A vertex that has kept its own id is a root. It
+/// collects, backwards, those that have got its id, and they pass on their smallest id in the same messages. Each
+/// superstep goes one edge further, so long paths take many.
+///
+/// If the smallest id itself spread, a chain of components with rising ids would have only one root in each round.
+public record StrongComponents() implements VertexProgram<StrongComponents.State, StrongComponents.Message> {
     // The aggregators.
     private static final int PHASE = 0;
     private static final int SENDERS = 1;
 
     // The messages of trimming.
-    private static final long PREDECESSOR_IS_DONE = 0;
-    private static final long SUCCESSOR_IS_DONE = 1;
+    private static final Message PREDECESSOR_IS_DONE = new Message(0, 0);
+    private static final Message SUCCESSOR_IS_DONE = new Message(1, 0);
 
     private enum Phase {
         TRIM,
@@ -35,7 +39,7 @@ public record StrongComponents() implements VertexProgram<StrongComponents.State
     private enum Status {
         OPEN,
 
-        /// The vertex has its component, and its neighbours do not know that yet.
+        /// The vertex belongs to the component of its root, and its neighbours still count it as open.
         FOUND,
 
         DONE
@@ -46,7 +50,8 @@ public record StrongComponents() implements VertexProgram<StrongComponents.State
     /// What a vertex knows while the program runs. Results have only the component.
     public static final class State {
         private Status status = Status.OPEN;
-        private long label;
+        private long root;
+        private long smallest;
         private int openPredecessors;
         private int openSuccessors;
         private long[] predecessors = {};
@@ -54,12 +59,32 @@ public record StrongComponents() implements VertexProgram<StrongComponents.State
         private State() {}
     }
 
+    /// What a vertex tells a neighbour.
+    ///
+    /// @param id the sender's root; in the first superstep its own id, and while trimming the side on which it lies
+    /// @param smallest while collecting, the smallest id that the sender knows in its component
+    public record Message(long id, long smallest) {}
+
+    private static final ValueType<Message> MESSAGE_TYPE = new ValueType<>() {
+        @Override
+        public void write(Message message, ColumnWriter out) throws IOException, InterruptedException {
+            out.writeLong(message.id);
+            out.writeLong(message.smallest);
+        }
+
+        @Override
+        public Message read(ColumnReader in) throws IOException, InterruptedException {
+            return new Message(in.readLong(), in.readLong());
+        }
+    };
+
     private static final ValueType<State> TYPE = new ValueType<>() {
         @Override
         @SuppressWarnings("EnumOrdinal") // the order of the constants is part of the checkpoints' format
         public void write(State state, ColumnWriter out) throws IOException, InterruptedException {
             out.writeInt(state.status.ordinal());
-            out.writeLong(state.label);
+            out.writeLong(state.root);
+            out.writeLong(state.smallest);
             out.writeInt(state.openPredecessors);
             out.writeInt(state.openSuccessors);
             ValueType.LONGS.write(state.predecessors, out);
@@ -70,7 +95,8 @@ public record StrongComponents() implements VertexProgram<StrongComponents.State
         public State read(ColumnReader in) throws IOException, InterruptedException {
             State state = new State();
             state.status = Status.values()[in.readCount(Status.DONE.ordinal())];
-            state.label = in.readLong();
+            state.root = in.readLong();
+            state.smallest = in.readLong();
             state.openPredecessors = in.readInt();
             state.openSuccessors = in.readInt();
             state.predecessors = ValueType.LONGS.read(in);
@@ -84,8 +110,8 @@ public record StrongComponents() implements VertexProgram<StrongComponents.State
     }
 
     @Override
-    public ValueType<Long> messageType() {
-        return ValueType.LONG;
+    public ValueType<Message> messageType() {
+        return MESSAGE_TYPE;
     }
 
     @Override
@@ -101,23 +127,23 @@ public record StrongComponents() implements VertexProgram<StrongComponents.State
     @Override
     public State initial(Superstep superstep, int vertex) {
         State state = new State();
-        state.label = superstep.id(vertex);
+        state.smallest = superstep.id(vertex);
         return state;
     }
 
     @Override
-    public void compute(Vertex<State, Long> vertex, Iterable<Long> messages) {
+    public void compute(Vertex<State, Message> vertex, Iterable<Message> messages) {
         State state = vertex.value();
         Superstep superstep = vertex.superstep();
         if (superstep.number() == 1) {
-            vertex.sendToNeighbours(vertex.id());
+            vertex.sendToNeighbours(new Message(vertex.id(), 0));
             return;
         } else if (state.status == Status.DONE) {
             vertex.halt();
             return;
         } else if (superstep.number() == 2) {
             state.predecessors = StreamSupport.stream(messages.spliterator(), false)
-                    .mapToLong(Long::longValue)
+                    .mapToLong(Message::id)
                     .toArray();
             state.openPredecessors = state.predecessors.length;
             state.openSuccessors = vertex.outDegree();
@@ -135,17 +161,16 @@ public record StrongComponents() implements VertexProgram<StrongComponents.State
         superstep.aggregate(SENDERS, hasSent ? 1 : 0);
     }
 
-    private static boolean trim(Vertex<State, Long> vertex, Iterable<Long> messages) {
+    private static boolean trim(Vertex<State, Message> vertex, Iterable<Message> messages) {
         State state = vertex.value();
         if (state.status == Status.OPEN) {
-            for (long message : messages) {
-                state.openPredecessors -= message == PREDECESSOR_IS_DONE ? 1 : 0;
-                state.openSuccessors -= message == SUCCESSOR_IS_DONE ? 1 : 0;
+            for (Message message : messages) {
+                state.openPredecessors -= message.equals(PREDECESSOR_IS_DONE) ? 1 : 0;
+                state.openSuccessors -= message.equals(SUCCESSOR_IS_DONE) ? 1 : 0;
             }
             if (state.openPredecessors > 0 && state.openSuccessors > 0) {
                 return false;
             }
-            state.label = vertex.id();
         }
         for (int edge = 0; edge < vertex.outDegree(); edge++) {
             vertex.send(vertex.neighbour(edge), PREDECESSOR_IS_DONE);
@@ -157,35 +182,41 @@ public record StrongComponents() implements VertexProgram<StrongComponents.State
         return true;
     }
 
-    private static boolean spread(Vertex<State, Long> vertex, Iterable<Long> messages, boolean begins) {
+    private static boolean spread(Vertex<State, Message> vertex, Iterable<Message> messages, boolean begins) {
         State state = vertex.value();
-        long least = begins ? vertex.id() : state.label;
-        for (long label : messages) {
-            least = Math.min(least, label);
+        long root = begins ? vertex.id() : state.root;
+        for (Message message : messages) {
+            // No two ids have the same hash.
+            root = LongIndex.mix(message.id) < LongIndex.mix(root) ? message.id : root;
         }
-        boolean sends = begins || least < state.label;
+        boolean sends = begins || root != state.root;
         if (sends) {
-            state.label = least;
-            vertex.sendToNeighbours(least);
+            state.root = root;
+            vertex.sendToNeighbours(new Message(root, 0));
         }
         return sends;
     }
 
-    private static boolean collect(Vertex<State, Long> vertex, Iterable<Long> messages) {
+    private static boolean collect(Vertex<State, Message> vertex, Iterable<Message> messages) {
         State state = vertex.value();
-        boolean reachesRoot = state.label == vertex.id();
-        for (long label : messages) {
-            reachesRoot |= label == state.label;
+        boolean reachesRoot = state.root == vertex.id();
+        long smallest = state.smallest;
+        for (Message message : messages) {
+            if (message.id == state.root) {
+                reachesRoot = true;
+                smallest = Math.min(smallest, message.smallest);
+            }
         }
-        boolean sends = reachesRoot && state.status == Status.OPEN;
+        boolean sends = reachesRoot && (state.status == Status.OPEN || smallest < state.smallest);
         if (sends) {
             state.status = Status.FOUND;
-            sendBackwards(vertex, state.label);
+            state.smallest = smallest;
+            sendBackwards(vertex, new Message(state.root, smallest));
         }
         return sends;
     }
 
-    private static void sendBackwards(Vertex<State, Long> vertex, Long message) {
+    private static void sendBackwards(Vertex<State, Message> vertex, Message message) {
         for (long predecessor : vertex.value().predecessors) {
             vertex.send(predecessor, message);
         }
@@ -193,6 +224,6 @@ public record StrongComponents() implements VertexProgram<StrongComponents.State
 
     @Override
     public Object result(State state, VertexIds ids) {
-        return ids.idOf(state.label);
+        return ids.idOf(state.smallest);
     }
 }
