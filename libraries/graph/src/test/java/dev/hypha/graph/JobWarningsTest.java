@@ -2,6 +2,7 @@ package dev.hypha.graph;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.graph.algorithms.BreadthFirstSearch;
 import dev.hypha.local.LocalRuntime;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A job that does other work than it seems to says so in its log, once, and keeps its result.
 @Timeout(120)
@@ -107,8 +109,8 @@ class JobWarningsTest {
             """)
     void aProviderThatMayTakeATextIdForANumberIsToldOfVertex(String algorithm, String ids, int count) throws Exception {
         Path edges = Files.writeString(folder.resolve("edges"), "from,to\n1,2\n2,3\n");
-        JobSpec spec = JobFile.parse(
-                "{name: hop, source: {type: edges, path: '%s'%s}, algorithm: %s, sink: none}".formatted(edges, ids, algorithm));
+        JobSpec spec = JobFile.parse("{name: hop, source: {type: edges, path: '%s'%s}, algorithm: %s, sink: none}"
+                .formatted(edges, ids, algorithm));
         SubmittedJob job = GraphCluster.submit(runtime, spec);
 
         assertEquals(3, job.join().vertices());
@@ -154,5 +156,19 @@ class JobWarningsTest {
         List<String> warnings = job.log(0).warnings();
         assertEquals(expected == null ? 0 : 1, warnings.size(), warnings::toString);
         warnings.forEach(warning -> assertHas(warning, expected));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNegativeCycleGetsAWarningBeforeItFailsTheJob(boolean predecessors) throws InterruptedException {
+        SubmittedJob job = GraphCluster.submit(runtime, JobFile.parse("""
+                name: falling
+                source: falling
+                graph: {weighted: true}
+                algorithm: {name: sssp, source: 1, predecessors: %s}
+                """.formatted(predecessors)));
+
+        assertHas(assertThrows(GraphException.class, job::join).getMessage(), "negative sum");
+        assertHas(job.log(0).warnings().toString(), "HYP-GRAPH-012", "still fall after 1000 supersteps");
     }
 }

@@ -36,6 +36,24 @@ class ProvidersTest {
         }
     }
 
+    /// `falling`: a cycle whose weights have a negative sum.
+    public static final class Falling implements SourceProvider {
+        @Override
+        public String name() {
+            return "falling";
+        }
+
+        @Override
+        public Set<String> options() {
+            return Set.of();
+        }
+
+        @Override
+        public GraphSource create(Options options, JobSpec.Schema schema) {
+            return Jobs.graph("1 2 1, 2 3 1, 3 1 -3");
+        }
+    }
+
     /// `collected`: keeps results in this process, under a `prefix`.
     public static final class Collected implements SinkProvider {
         @Override
@@ -85,7 +103,7 @@ class ProvidersTest {
 
         assertHas(
                 assertThrows(GraphException.class, () -> JobFile.parse(unknown)).getMessage(),
-                "source.type is one of [chain, edges, graphalytics, query, rmat], was 'table'",
+                "source.type is one of [chain, edges, falling, graphalytics, query, rmat], was 'table'",
                 "was 'own'; a provider of your own",
                 "--class-path",
                 "sink.prefx is unknown");

@@ -113,7 +113,7 @@ public record PathTree(long source, boolean weighted) implements VertexProgram<P
     }
 
     private void take(Vertex<Path, Path> vertex, Path path) {
-        NegativeCycles.refuseIfCertain(vertex.superstep());
+        NegativeCycles.check(vertex.superstep(), path.distance);
         vertex.value(path);
         for (int edge = 0; edge < vertex.outDegree(); edge++) {
             double length = weighted ? vertex.weight(edge) : 1;

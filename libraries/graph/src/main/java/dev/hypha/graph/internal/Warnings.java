@@ -20,6 +20,12 @@ public final class Warnings {
 
     private Warnings() {}
 
+    /// Takes warnings of [#OTHER_WORK] while a program computes. The engine's `Superstep` is one.
+    public interface Collector {
+        /// Notes something that the user should know. The same text counts once.
+        void warn(String warning);
+    }
+
     /// The warning in a line of a job's log, which begins with a time.
     public static Optional<String> in(String line) {
         return Stream.of(SOURCE, OTHER_WORK, CHECKPOINTS)

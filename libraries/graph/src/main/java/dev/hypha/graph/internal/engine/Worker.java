@@ -250,7 +250,7 @@ public final class Worker implements AutoCloseable {
     }
 
     private Report stepped(long superstep, long active) {
-        shard().takeWarnings().forEach(this::warn);
+        shard().step.takeWarnings().forEach(this::warn);
         return new Report.Stepped(
                 superstep,
                 active,

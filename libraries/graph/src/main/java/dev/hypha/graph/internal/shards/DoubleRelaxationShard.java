@@ -15,8 +15,6 @@ import java.util.Arrays;
 
 /// Runs a [DoubleRelaxation]: vertices whose value was lowered push it along weighted edges.
 public final class DoubleRelaxationShard extends RelaxationShard {
-    private static final int SUSPICIOUS_SUPERSTEPS = 1000;
-
     private final DoubleRelaxation program;
     private final double[] values;
 
@@ -45,11 +43,7 @@ public final class DoubleRelaxationShard extends RelaxationShard {
             }
         });
         if (next.count() > 0) {
-            NegativeCycles.refuseIfCertain(step);
-            if (step.number() == SUSPICIOUS_SUPERSTEPS && values[next.vertex(0)] < 0) {
-                warn("distances are negative and still fall after " + SUSPICIOUS_SUPERSTEPS + " supersteps; if the"
-                        + " weights of a cycle have a negative sum, the job fails after two more for each vertex");
-            }
+            NegativeCycles.check(step, values[next.vertex(0)]);
         }
     }
 

@@ -48,8 +48,9 @@ final class DoubleShard extends Shard {
         if (isWeighted) {
             step.useOutWeights(OutWeights.of(topology));
             if (topology.hasRepeatedEdges()) {
-                warn("some edges are repeated, and only the smallest weight of each counts; to add them up, read the"
-                        + " edges by a query with sum() and group by");
+                step.warn(
+                        "some edges are repeated, and only the smallest weight of each counts; to add them up, read the"
+                                + " edges by a query with sum() and group by");
             }
         }
     }

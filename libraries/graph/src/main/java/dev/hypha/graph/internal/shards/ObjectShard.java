@@ -209,12 +209,14 @@ final class ObjectShard<V, M> extends Shard {
 
     private void warnOfLostMessages() {
         if (hasReplacedBroadcast) {
-            warn("a vertex has called sendToNeighbours more than once in a superstep, and its neighbours get only the"
-                    + " last message; to deliver all, use send for each neighbour");
+            step.warn(
+                    "a vertex has called sendToNeighbours more than once in a superstep, and its neighbours get only the"
+                            + " last message; to deliver all, use send for each neighbour");
         }
         if (active.messages().wasRepeated()) {
-            warn("a vertex has begun a second loop over its messages, which is empty, as they can be read only once;"
-                    + " copy them to a list first");
+            step.warn(
+                    "a vertex has begun a second loop over its messages, which is empty, as they can be read only once;"
+                            + " copy them to a list first");
         }
     }
 

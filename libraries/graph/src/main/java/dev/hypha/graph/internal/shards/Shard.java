@@ -14,14 +14,10 @@ import dev.hypha.graph.LongRelaxation;
 import dev.hypha.graph.LongVertexProgram;
 import dev.hypha.graph.VertexProgram;
 import dev.hypha.graph.internal.Links;
-import dev.hypha.graph.internal.Warnings;
 import dev.hypha.graph.internal.edges.Interruption;
 import dev.hypha.graph.internal.edges.Topology;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /// The state of a program for one worker's vertices. In a superstep, the worker calls [#prepare], then [#send] and
 /// [#receive] for each other worker, then [#compute].
@@ -34,8 +30,6 @@ public abstract class Shard {
     public final StepScope step;
     private final int[][] exports;
     private final int[][] mirrors;
-    private final Set<String> warned = new HashSet<>();
-    private final List<String> warnings = new ArrayList<>();
 
     Shard(Topology topology, GraphProgram program) {
         this.topology = topology;
@@ -142,20 +136,6 @@ public abstract class Shard {
 
     /// Exchanges what a superstep needs besides the values of mirrors. All workers do this alike, or none.
     public void exchangeAhead(Links links) throws IOException, InterruptedException {}
-
-    /// Notes something that the user should know. The same text counts once.
-    final void warn(String warning) {
-        if (warned.add(warning)) {
-            warnings.add(Warnings.OTHER_WORK + " " + warning);
-        }
-    }
-
-    /// The warnings since the last call.
-    public final List<String> takeWarnings() {
-        List<String> taken = List.copyOf(warnings);
-        warnings.clear();
-        return taken;
-    }
 
     /// Computes the values or messages that are sent in this superstep.
     public void prepare() {}

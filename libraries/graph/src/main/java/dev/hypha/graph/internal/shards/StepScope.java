@@ -3,16 +3,21 @@ package dev.hypha.graph.internal.shards;
 import dev.hypha.graph.Aggregator;
 import dev.hypha.graph.PartitionSums;
 import dev.hypha.graph.Superstep;
+import dev.hypha.graph.internal.Warnings;
 import dev.hypha.graph.internal.edges.Topology;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The [Superstep] that programs receive on one worker.
-public final class StepScope implements Superstep {
+public final class StepScope implements Superstep, Warnings.Collector {
     private final Topology topology;
     private final List<Aggregator> aggregators;
     private final double[][] sums;
+    private final Set<String> warned = new HashSet<>();
+    private final List<String> warnings = new ArrayList<>();
     private double[] aggregated;
     private double[] current = {};
     private double @Nullable [] outWeights;
@@ -105,5 +110,19 @@ public final class StepScope implements Superstep {
     @Override
     public double aggregated(int aggregator) {
         return aggregated[aggregator];
+    }
+
+    @Override
+    public void warn(String warning) {
+        if (warned.add(warning)) {
+            warnings.add(Warnings.OTHER_WORK + " " + warning);
+        }
+    }
+
+    /// The warnings since the last call.
+    public List<String> takeWarnings() {
+        List<String> taken = List.copyOf(warnings);
+        warnings.clear();
+        return taken;
     }
 }
