@@ -14,6 +14,8 @@ import java.util.TreeSet;
 ///   ^           |                    +-----------------------^
 ///   +-----------+ the store gives no number
 /// ```
+///
+/// If the driver does not share the workers' store, COMMITTING leads to CLOSED for good.
 final class CheckpointRound {
     private enum Stage {
         CLOSED,
@@ -23,7 +25,7 @@ final class CheckpointRound {
         COMMITTING
     }
 
-    private final int every;
+    private int every;
     private Stage stage = Stage.CLOSED;
     private long number;
     private long superstep;
@@ -45,6 +47,12 @@ final class CheckpointRound {
         stage = Stage.CLOSED;
         superstep = from;
         lateTold = false;
+    }
+
+    /// Makes no more checkpoints, also in later executions.
+    void giveUp() {
+        every = 0;
+        stage = Stage.CLOSED;
     }
 
     boolean makesAny() {

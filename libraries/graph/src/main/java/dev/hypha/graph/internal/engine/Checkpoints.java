@@ -170,13 +170,16 @@ public final class Checkpoints implements AutoCloseable {
     private DriverEvent committed(int execution, CheckpointCoordinator.Round open, List<StoredPiece> pieces) {
         try {
             List<Piece> stored = pieces.stream().map(Pieces::of).toList();
-            if (looksForPieces && !catalog.has(open.number(), stored)) {
+            if (looksForPieces && !LateFiles.appear(() -> catalog.has(open.number(), stored))) {
                 warnings.accept(UNSHARED);
                 open.rollBack();
-                return new DriverEvent.NotCommitted(execution, open.number(), UNSHARED);
+                return new DriverEvent.Unshared(execution, open.number());
             }
             stored.forEach(open::acknowledge);
             return new DriverEvent.Committed(execution, open.number(), clock.instant());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new DriverEvent.NotCommitted(execution, open.number(), "the job ends");
         } catch (RuntimeException e) {
             warnings.accept("the job goes on without checkpoint " + open.number() + ": " + e.getMessage());
             return new DriverEvent.NotCommitted(execution, open.number(), String.valueOf(e.getMessage()));

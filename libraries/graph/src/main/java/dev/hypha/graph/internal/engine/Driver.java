@@ -154,6 +154,13 @@ public final class Driver {
             }
             case DriverEvent.NotCommitted it ->
                 it.execution() == execution && round.isCommitting(it.checkpoint()) ? settled() : List.of();
+            case DriverEvent.Unshared it -> {
+                if (it.execution() != execution || !round.isCommitting(it.checkpoint())) {
+                    yield List.of();
+                }
+                round.giveUp();
+                yield unblocked();
+            }
             case DriverEvent.Pause it -> {
                 pauseWanted = true;
                 yield List.of();

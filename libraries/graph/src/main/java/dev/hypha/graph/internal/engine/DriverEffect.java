@@ -19,7 +19,7 @@ public sealed interface DriverEffect {
     /// Begin a checkpoint with the prepared number.
     record BeginCheckpoint(long checkpoint, Barrier barrier) implements DriverEffect {}
 
-    /// Complete a checkpoint; answered by `Committed` or `NotCommitted`.
+    /// Complete a checkpoint; answered by `Committed`, `NotCommitted` or `Unshared`.
     record Commit(int execution, long checkpoint, List<StoredPiece> pieces) implements DriverEffect {}
 
     /// Write a line to the job's log.

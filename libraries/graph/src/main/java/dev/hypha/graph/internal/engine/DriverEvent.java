@@ -44,6 +44,9 @@ public sealed interface DriverEvent {
     /// A checkpoint could not be completed; the job continues without it.
     record NotCommitted(int execution, long checkpoint, String reason) implements DriverEvent {}
 
+    /// The driver does not find the pieces that the workers have stored; the job makes no more checkpoints.
+    record Unshared(int execution, long checkpoint) implements DriverEvent {}
+
     /// Stop at the next barrier.
     record Pause() implements DriverEvent {}
 

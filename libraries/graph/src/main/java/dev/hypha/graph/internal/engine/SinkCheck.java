@@ -14,18 +14,12 @@ import dev.hypha.graph.internal.edges.UnreadIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Finds out before the graph is loaded whether the results could be written.
 final class SinkCheck {
-    /// A network file system may show a new file late.
-    private static final int LOOKS = 10;
-
-    private static final Duration PAUSE = Duration.ofMillis(300);
-
     private SinkCheck() {}
 
     static void requireFit(GraphSink sink, GraphSource source) {
@@ -63,7 +57,8 @@ final class SinkCheck {
                         (int) NumberMail.gather(links, assignment, levels).getFirst()[0],
                         run,
                         0);
-                List<long[]> found = NumberMail.gather(links, assignment, finds(first) ? 1 : 0);
+                boolean finds = LateFiles.appear(() -> Files.exists(first));
+                List<long[]> found = NumberMail.gather(links, assignment, finds ? 1 : 0);
                 for (int worker = 0; worker < found.size(); worker++) {
                     if (found.get(worker)[0] == 0) {
                         throw unshared(sink, worker);
@@ -78,13 +73,6 @@ final class SinkCheck {
     private static Path mark(List<Path> folders, int levels, Worker.Run run, int worker) {
         return folders.get(Math.min(levels, folders.size() - 1))
                 .resolve(".hypha-" + run.name().replace('/', '-') + "." + worker);
-    }
-
-    private static boolean finds(Path mark) throws InterruptedException {
-        for (int look = 1; look < LOOKS && !Files.exists(mark); look++) {
-            Thread.sleep(PAUSE);
-        }
-        return Files.exists(mark);
     }
 
     private static GraphException unshared(FileSink sink, int worker) {

@@ -2,6 +2,8 @@ package dev.hypha.graph.internal.engine;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.checkpoint.CheckpointCatalog;
@@ -9,6 +11,8 @@ import dev.hypha.checkpoint.MemoryCheckpointStore;
 import dev.hypha.graph.Command;
 import dev.hypha.graph.FileSink;
 import dev.hypha.graph.GraphException;
+import dev.hypha.graph.JobProgress.Phase;
+import dev.hypha.graph.Report;
 import dev.hypha.graph.RmatSource;
 import dev.hypha.graph.algorithms.ConnectedComponents;
 import dev.hypha.graph.internal.Links;
@@ -24,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -98,9 +103,58 @@ class UnsharedFoldersTest {
 
             checkpoints.commit(0, number, List.of(Pieces.stored(ofWorker.write(number, 0, out -> out.write(7)))));
 
-            assertEquals(isShared, events.take() instanceof DriverEvent.Committed);
+            assertEquals(
+                    isShared ? DriverEvent.Committed.class : DriverEvent.Unshared.class,
+                    events.take().getClass());
             assertEquals(isShared, checkpoints.latest().isPresent());
             assertEquals(!isShared, warnings.toString().contains("HYP-GRAPH-013"));
         }
+    }
+
+    @Test
+    void piecesThatAppearLateCount() throws InterruptedException {
+        CheckpointCatalog ofDriver = new CheckpointCatalog(new MemoryCheckpointStore(), "graph/job");
+        CheckpointCatalog ofWorker = new CheckpointCatalog(new MemoryCheckpointStore(), "graph/job");
+        BlockingQueue<DriverEvent> events = new LinkedBlockingQueue<>();
+        try (Checkpoints checkpoints =
+                new Checkpoints(ofDriver, 1, new Resumption(new ConnectedComponents(), 9), events::add, _ -> {})) {
+            checkpoints.lookForPieces();
+            checkpoints.prepare(0);
+            long number = ((DriverEvent.CheckpointReady) events.take()).checkpoint();
+            checkpoints.begin(new Barrier(1, 1, 1, List.of()));
+            checkpoints.commit(0, number, List.of(Pieces.stored(ofWorker.write(number, 0, out -> out.write(7)))));
+
+            assertNull(events.poll(100, TimeUnit.MILLISECONDS), "it still looks");
+            var _ = ofDriver.write(number, 0, out -> out.write(7));
+
+            assertInstanceOf(DriverEvent.Committed.class, events.take());
+        }
+    }
+
+    private static List<DriverEffect> report(Driver driver, Report report) {
+        return driver.on(new DriverEvent.Reported(0, 0, report));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void afterAMissWorkersStoreNothingMore(boolean pauses) {
+        Driver driver = new Driver(new ConnectedComponents(), 100, 1, 1);
+        var _ = driver.on(new DriverEvent.Launched(0, 1, Optional.empty()));
+        var _ = driver.on(new DriverEvent.CheckpointReady(0, 7));
+        var _ = report(driver, new Report.Loaded(10, 20, 30));
+        var _ = report(driver, new Report.Stepped(0, 10, 0, 0, List.of()));
+        var _ = driver.on(pauses ? new DriverEvent.Pause() : new DriverEvent.Resume());
+        var _ = report(driver, new Report.Stepped(1, 10, 0, 0, List.of()));
+        assertEquals(List.of(new DriverEffect.Commit(0, 7, List.of())), report(driver, new Report.Saved(7, List.of())));
+
+        assertEquals(List.of(), driver.on(new DriverEvent.Unshared(0, 7)));
+
+        assertEquals(pauses ? Phase.PAUSED : Phase.SUPERSTEP, driver.progress().phase());
+        var _ = driver.on(new DriverEvent.Resume());
+        List<DriverEffect> next = report(driver, new Report.Stepped(2, 10, 0, 0, List.of()));
+        assertEquals(
+                List.of(new DriverEffect.Send(
+                        0, new Command.Step(3, driver.progress().aggregated()))),
+                next);
     }
 }
