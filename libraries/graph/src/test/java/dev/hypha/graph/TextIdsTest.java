@@ -159,6 +159,8 @@ class TextIdsTest {
             ann,bo,NA↵bo,cy,7                            § columns: [1,2]        § set source.header to no or yes
             ann,bo,.5↵bo,cy,7                            § columns: [1,2]        § {ann=ann, bo=ann, cy=ann}
             from to↵ann bo↵# more↵cy di                  §                       § it may be a comment
+            from,to↵ann,bo,#cy                           §                       § 3 columns instead of 2
+            from,to↵ann,bo,# a note                      §                       § {ann=ann, bo=ann}
             from,to↵ann,                                 §                       § column 2 is empty
             """)
     void filesAsPeopleSaveThem(String content, String options, String expected) throws Exception {
@@ -208,6 +210,9 @@ class TextIdsTest {
                 "{ann=ann, bo=ann, cy=cy}",
                 Jobs.results(inProcess(job("from,to↵ann,bo", option, "wcc"))).toString());
         assertHas(Jobs.refusal(inProcess(job("from,to↵ann,di", option, "wcc"))), "the end 'di', which is no vertex");
+
+        Files.writeString(vertices, "ann # a note\nbo #cy\n");
+        assertHas(Jobs.refusal(inProcess(job("from,to↵ann,bo", option + ", header: no", "wcc"))), "more than an id");
 
         Files.writeString(vertices, "zed\nann\nbo\n");
         assertEquals(

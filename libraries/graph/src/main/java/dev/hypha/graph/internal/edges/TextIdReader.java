@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// Reads files whose ids are texts. Any word may be an id here, so nothing is passed over that could be an edge: a
-/// first row that may be a header is refused, and `#` begins a comment only at the top, before a blank.
+/// first row that may be a header is refused, and `#` begins a comment only before a blank, at the top or after
+/// the last column.
 final class TextIdReader {
     private static final Pattern COMMENT = Pattern.compile("(?s)[#%]+(\\s.*)?");
     private static final Pattern NUMBER = Pattern.compile("[-+]?[.,]?[0-9]+([.,][0-9]*)*([eE][-+]?[0-9]+)?");
@@ -47,7 +48,7 @@ final class TextIdReader {
         try (TextRows rows = open(file, 0, text.header(), row -> EdgeColumns.nameVertices(row, column))) {
             Optional<Integer> named = EdgeColumns.ofVertices(rows, column);
             while (rows.next()) {
-                if (named.isEmpty() && EdgeReader.hasMore(rows, 1)) {
+                if (named.isEmpty() && hasMore(rows, 1)) {
                     throw rows.refuse("it has more than an id: '" + rows.shown() + "'. Say which column has the ids by"
                             + " source.vertex-column, or put ids with blanks in quotes");
                 }
@@ -97,7 +98,7 @@ final class TextIdReader {
         int width = columns.width() > 0 ? columns.width() : rows.size();
         long count = 0;
         do {
-            if (rows.size() > width && EdgeReader.hasMore(rows, width)) {
+            if (rows.size() > width && hasMore(rows, width)) {
                 throw rows.refuse("it has " + rows.size() + " columns instead of " + width + ": '" + rows.shown()
                         + "'. Put ids that have the separator in quotes, or set source.separator. To leave columns out,"
                         + " set source.columns, such as 1,2; if the third is the weight, set graph.weighted to true");
@@ -128,13 +129,28 @@ final class TextIdReader {
         return count;
     }
 
+    /// Whether a row has something other than a comment after its columns.
+    private static boolean hasMore(TextRows rows, int width) {
+        for (int field = width; field < rows.size(); field++) {
+            if (!rows.isEmpty(field)) {
+                return !isComment(rows, field);
+            }
+        }
+        return false;
+    }
+
+    private static boolean isComment(TextRows rows, int field) {
+        return EdgeReader.isComment(rows, field)
+                && COMMENT.matcher(rows.text(field)).matches();
+    }
+
     private static String id(TextRows rows, int field) {
         if (rows.isEmpty(field)) {
             throw rows.refuse("column " + (field + 1) + " is empty: '" + rows.shown()
                     + "'; fill it, remove the line, or" + " leave out titles by source.skip");
         }
         String id = rows.text(field);
-        if (field == 0 && EdgeReader.isComment(rows, 0) && COMMENT.matcher(id).matches()) {
+        if (field == 0 && isComment(rows, 0)) {
             throw rows.refuse("it may be a comment: '" + rows.shown() + "'; remove it, or put the id in quotes");
         }
         return id;
