@@ -1,13 +1,16 @@
 package dev.hypha.graph.internal.cluster;
 
 import dev.hypha.graph.JobProgress;
+import dev.hypha.graph.JobProgress.Phase;
 import dev.hypha.graph.JobStatus;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Set;
 
 /// Formats a job's progress as one line of text.
 public final class ProgressReports {
     private static final int MINUTE_SECONDS = 60;
+    private static final Set<Phase> ENDS = Set.of(Phase.DONE, Phase.FAILED, Phase.CANCELLED);
 
     private ProgressReports() {}
 
@@ -33,6 +36,7 @@ public final class ProgressReports {
             line.append(", ").append(progress.recoveries()).append(" recoveries");
         }
         timing.rest()
+                .filter(_ -> !ENDS.contains(progress.phase()))
                 .ifPresent(rest -> line.append(", about ").append(text(rest)).append(" to go"));
         return line.toString();
     }

@@ -1,6 +1,7 @@
 package dev.hypha.graph.internal.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.JobProgress.Phase;
@@ -61,5 +62,14 @@ class JobTimesTest {
                 ProgressReports.line(
                         progress,
                         new JobStatus.Timing(Optional.of(Duration.ofSeconds(3)), Optional.of(Duration.ofSeconds(72)))));
+    }
+
+    @Test
+    void theLineOfAJobThatHasEndedHasNoEstimate() {
+        JobStatus.Timing timing = new JobStatus.Timing(Optional.empty(), Optional.of(Duration.ofSeconds(41)));
+        for (Phase end : List.of(Phase.DONE, Phase.FAILED, Phase.CANCELLED)) {
+            String line = ProgressReports.line(progress(end, 7, Optional.empty()), timing);
+            assertTrue(line.endsWith("1 recoveries"), line);
+        }
     }
 }
