@@ -12,7 +12,7 @@ import dev.hypha.sql.Sql;
 /// ```java
 /// try (Sql.Engine engine = Sql.startEngine()) {
 ///     Sql sql = engine.local().with(FileTable.of("payments", Path.of("payments.parquet")));
-///     String query = "select payer, payee, sum(amount) from payments group by all";
+///     String query = "select payer, payee, sum(amount::decimal(18,2)) from payments group by all";
 ///     GraphSource payments = QuerySource.withTextIds(sql, query, new JobSpec.Schema(true, true));
 ///     GraphJob.of(payments, new PageRank(0.85, 20).weighted()).sink(FileSink.into(Path.of("ranks"))).run();
 /// }
