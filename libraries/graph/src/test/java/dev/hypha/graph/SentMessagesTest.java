@@ -149,6 +149,79 @@ class SentMessagesTest {
                                 COUNTER, Optional.of(combiner), sender, (vertex, sum) -> sum.forEach(vertex::value))));
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // a message that a combiner can change
+    private record Tally(long id, long[] counts) {}
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void recordsWithArraysAreCopiedWithoutTheirType(boolean changesFirst) throws Exception {
+        AtomicLong writes = new AtomicLong();
+        ValueType<Tally> type = new ValueType<>() {
+            @Override
+            public void write(Tally tally, ColumnWriter out) throws IOException, InterruptedException {
+                writes.incrementAndGet();
+                out.writeLong(tally.id());
+                ValueType.LONGS.write(tally.counts(), out);
+            }
+
+            @Override
+            public Tally read(ColumnReader in) throws IOException, InterruptedException {
+                return new Tally(in.readLong(), ValueType.LONGS.read(in));
+            }
+
+            @Override
+            public String toResultText(Tally tally) {
+                return Long.toString(tally.counts()[0]);
+            }
+        };
+        BinaryOperator<Tally> combiner = (one, other) -> {
+            Tally sum = changesFirst ? one : other;
+            sum.counts()[0] = one.counts()[0] + other.counts()[0];
+            return sum;
+        };
+        TwoSteps<Tally> program = new TwoSteps<>(
+                type,
+                Optional.of(combiner),
+                vertex -> vertex.sendToNeighbours(new Tally(vertex.id(), new long[] {1})),
+                (vertex, sum) -> sum.forEach(vertex::value));
+
+        assertEquals("1 null\n2 null\n3 2\n4 2\n5 2\n", written("1 3, 2 3, 1 4, 2 4, 1 5, 2 5", program));
+        assertEquals(1, writes.get());
+    }
+
+    /// Its constructor makes no copy of a value that is above 2.
+    @SuppressWarnings("ArrayRecordComponent") // likewise
+    private record Halved(long[] value) {
+        Halved {
+            value = new long[] {value[0] > 2 ? value[0] / 2 : value[0]};
+        }
+    }
+
+    @Test
+    void aCombinerGetsNoCopyThatAConstructorHasChanged() throws Exception {
+        ValueType<Halved> type = new ValueType<>() {
+            @Override
+            public void write(Halved halved, ColumnWriter out) throws IOException, InterruptedException {
+                out.writeLong(halved.value()[0]);
+            }
+
+            @Override
+            public Halved read(ColumnReader in) throws IOException, InterruptedException {
+                return new Halved(new long[] {in.readLong()});
+            }
+        };
+        TwoSteps<Halved> program = new TwoSteps<>(
+                type,
+                Optional.of(BinaryOperator.maxBy(Comparator.comparingLong(each -> each.value()[0]))),
+                vertex -> vertex.sendToNeighbours(new Halved(new long[] {vertex.id()})),
+                (vertex, best) -> best.forEach(vertex::value));
+
+        Map<String, Object> best =
+                Jobs.results(GraphJob.of(Jobs.graph("1 3, 40 3"), program).workers(1));
+
+        assertArrayEquals(new long[] {20}, ((Halved) best.get("3")).value());
+    }
+
     private record Offer(long distance, List<Long> via) {}
 
     @Test
