@@ -41,6 +41,11 @@ final class NodeHealth {
     /// The avoided nodes and their functions at the last report.
     private volatile Map<NodeId, List<Avoidance>> reported = Map.of();
 
+    /// The avoidances that the log has, as long as they last.
+    private final Set<Avoided> logged = ConcurrentHashMap.newKeySet();
+
+    private record Avoided(NodeId node, String function) {}
+
     NodeHealth(NodeId node) {
         this.node = node;
     }
@@ -91,14 +96,18 @@ final class NodeHealth {
                 && !spawned.known().history().failedNodes().containsAll(destinations.others(call, where));
     }
 
+    /// Logs an avoidance at once, because it explains a further attempt, and may be over before the next report.
     private boolean avoids(Call<?> call, NodeId where) {
         @Nullable FunctionHealth health = of(call);
         if (health == null) {
             return false;
         }
+        Optional<String> reason;
         synchronized (health) {
-            return health.avoided().containsKey(where);
+            reason = Optional.ofNullable(health.avoided().get(where));
         }
+        reason.ifPresent(why -> log(where, new Avoidance(node, call.function().name(), why)));
+        return reason.isPresent();
     }
 
     /// Records that a call has succeeded on a node.
@@ -200,7 +209,6 @@ final class NodeHealth {
     /// Logs changes, and reports to the avoided nodes, because operators can ask those but not clients. Called
     /// periodically.
     void report(Destinations destinations) {
-
         for (FunctionDescriptor<?, ?> function : functions.keySet()) {
             functions.computeIfPresent(function, (_, health) -> {
                 synchronized (health) {
@@ -213,7 +221,10 @@ final class NodeHealth {
         concerned.addAll(now.keySet());
         for (NodeId each : concerned) {
             List<Avoidance> current = now.getOrDefault(each, List.of());
-            log(each, reported.getOrDefault(each, List.of()), current);
+            current.forEach(it -> log(each, it));
+            if (current.isEmpty()) {
+                LOG.info("node {} no longer avoids {}", node, each);
+            }
             @Nullable CallerLink link = destinations.linkTo(each);
             if (link != null && link.knows(Features.AVOIDANCE)) {
                 link.connection()
@@ -222,23 +233,20 @@ final class NodeHealth {
                                         Avoidance::function, Avoidance::reason, (first, _) -> first))));
             }
         }
+        logged.removeIf(each -> now.getOrDefault(each.node(), List.of()).stream()
+                .noneMatch(it -> it.function().equals(each.function())));
         reported = now;
     }
 
-    private void log(NodeId avoided, List<Avoidance> before, List<Avoidance> now) {
-        for (Avoidance each : now) {
-            if (before.stream().noneMatch(it -> it.function().equals(each.function()))) {
-                LOG.warn(
-                        "HYP-PLACE-003 node {} avoids {} for {}: {}. It tries that node again from time to time; look at"
-                                + " the log there",
-                        node,
-                        avoided,
-                        each.function(),
-                        each.reason());
-            }
-        }
-        if (now.isEmpty()) {
-            LOG.info("node {} no longer avoids {}", node, avoided);
+    private void log(NodeId avoided, Avoidance avoidance) {
+        if (logged.add(new Avoided(avoided, avoidance.function()))) {
+            LOG.warn(
+                    "HYP-PLACE-003 node {} avoids {} for {}: {}. It tries that node again from time to time; look at"
+                            + " the log there",
+                    node,
+                    avoided,
+                    avoidance.function(),
+                    avoidance.reason());
         }
     }
 
