@@ -34,7 +34,7 @@ public record SlurmMachine(String name, Srun srun, SlurmQueue queue) implements 
         }
     }
 
-    private LaunchException explain(int exitCode, String said) {
+    LaunchException explain(int exitCode, String said) {
         if (exitCode == Tool.NOT_FOUND || said.contains("failed to execute srun")) {
             return LaunchException.ofScheduler(
                     "srun cannot be started (" + said + "); run this on a login node of the cluster");

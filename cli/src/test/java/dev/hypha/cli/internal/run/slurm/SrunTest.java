@@ -1,8 +1,12 @@
 package dev.hypha.cli.internal.run.slurm;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.workers.WorkerSize;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +43,25 @@ class SrunTest {
                 "srun|--job-name=hypha-1|--mpi=none|--cpus-per-task=4|--mem=1536M|-p|gpu|--comment=a b|-n9"
                         + "|--nodes=1|--ntasks=1|/bin/sh|-c|" + Srun.CANCEL_IF_DESERTED,
                 String.join("|", srun.words()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "QOSMaxSubmitJobPerUserLimit, true",
+        "AssocGrpSubmitJobsLimit, true",
+        "QOSMaxCpuPerJobLimit, false",
+    })
+    void aLimitOfJobsIsWorthAnotherAttemptAndOneOfTheirSizeIsNot(String limit, boolean mayPass) {
+        Srun srun = job(NO_SIZE, List.of(), Map.of());
+        Messages silent = new Messages(new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
+        String said = "srun: error: " + limit + " srun: error: Unable to allocate resources: Job violates"
+                + " accounting/QOS policy (job submit limit, user's size and/or time limits)";
+
+        assertEquals(
+                mayPass,
+                new SlurmMachine("worker-1", srun, new SlurmQueue(srun, silent))
+                        .explain(1, said)
+                        .mayPass());
     }
 
     @Test
