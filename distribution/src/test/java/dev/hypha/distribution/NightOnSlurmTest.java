@@ -92,6 +92,21 @@ class NightOnSlurmTest extends DetachedFixture {
         assertNothingRuns();
     }
 
+    /// As at a logout that kills a user's processes one by one. `srun` passes the farewell on, and frees nothing.
+    @Test
+    void hostsAreFreedWhenTheProgramIsKilledJustBeforeItsSrun() throws Exception {
+        awaitRememberedHalf(night(0, ON_SLURM));
+        List<ProcessHandle> all = machines.processesOf("gate");
+
+        all.stream()
+                .filter(each -> Network.commandOf(each).contains("bin/java "))
+                .forEach(ProcessHandle::destroyForcibly);
+        Thread.sleep(100);
+        all.forEach(ProcessHandle::destroyForcibly);
+
+        assertNothingRuns();
+    }
+
     @Test
     void hostsRunTheProgramInAHeadJobAndItsWorkersInTheirOwn() throws Exception {
         assertHas(

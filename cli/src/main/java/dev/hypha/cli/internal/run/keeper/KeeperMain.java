@@ -47,7 +47,10 @@ public final class KeeperMain {
     private final CountDownLatch ending = new CountDownLatch(1);
     private final Semaphore strangers = new Semaphore(STRANGERS_MAX);
     private final AtomicReference<Optional<CarrierSession>> carrier = new AtomicReference<>(Optional.empty());
-    private volatile boolean hadFarewell;
+
+    /// Whether the farewell has followed the worker's end. An earlier one comes from a program that was killed, and
+    /// whatever has killed that may take its `srun` next.
+    private volatile boolean endsInOrder;
 
     private KeeperMain(Process worker, boolean outlivesCarrier) {
         this.worker = worker;
@@ -108,7 +111,7 @@ public final class KeeperMain {
                 worker.toHandle().destroyForcibly();
             }
         }
-        return hadFarewell ? 0 : WorkerMain.DESERTED;
+        return endsInOrder ? 0 : WorkerMain.DESERTED;
     }
 
     private void stopWorker() throws InterruptedException {
@@ -194,7 +197,9 @@ public final class KeeperMain {
                 case INPUT -> input.println(note.text());
                 case END_OF_INPUT -> input.close();
                 case FAREWELL -> {
-                    hadFarewell = true;
+                    if (ending.getCount() > 0) { // the shell in front of the carrier repeats it
+                        endsInOrder = !worker.isAlive();
+                    }
                     end();
                 }
                 default -> throw new IOException("the command cannot send " + note.kind());

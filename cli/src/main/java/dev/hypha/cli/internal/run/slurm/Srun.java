@@ -37,7 +37,7 @@ public final class Srun {
     private static final Pattern CHOOSES_GPUS = Pattern.compile("-G.*|--(gres|gpus.*|tres-per-task)[= ].*|--overlap");
 
     /// Only `srun` frees its job, so one whose login node is gone would stay until its time limit. The code is that of
-    /// a shell or a keeper that has heard nothing for too long.
+    /// a shell or a keeper that has heard nothing for too long, or whose program was killed.
     static final String CANCEL_IF_DESERTED = "trap : TERM; /bin/sh; code=$?; [ $code != " + WorkerMain.DESERTED
             + " ] || scancel \"$SLURM_JOB_ID\"; exit $code";
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.core.internal.bridge.OutputBuffer;
 import dev.hypha.testkit.internal.Await;
 import java.io.ByteArrayInputStream;
@@ -81,18 +82,44 @@ class KeeperTest {
         assertEquals(lines, note.number() - 1 + Long.parseLong(note.text()));
     }
 
-    @Test
-    @Tag("process")
-    void theExitCodeWaitsForACarrierThatKnowsTheSecret() throws Exception {
+    private static Process keeperOf(String... worker) throws IOException {
         ProcessBuilder command = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.command()
                 .addAll(KeeperMain.javaArguments(
-                        System.getProperty("java.class.path"),
-                        Duration.ofMinutes(5),
-                        true,
-                        List.of("-no-such-option")));
-        Process keeper = command.start();
+                        System.getProperty("java.class.path"), Duration.ofMinutes(5), true, List.of(worker)));
+        return command.start();
+    }
+
+    /// Ends with its input.
+    static final class Worker {
+        private Worker() {}
+
+        public static void main(String[] arguments) throws IOException {
+            var _ = System.in.readAllBytes();
+        }
+    }
+
+    /// When all processes of a login node are killed, the farewell can get through just before `srun` dies.
+    @Test
+    @Tag("process")
+    void theFarewellOfAKilledProgramLeavesItToAJobToCancelItself() throws Exception {
+        Process keeper = keeperOf("-cp", System.getProperty("java.class.path"), Worker.class.getName());
+        try {
+            new Note(Note.Kind.SECRET, 0, "right").writeTo(keeper.getOutputStream());
+            Note.FAREWELL.writeTo(keeper.getOutputStream());
+            keeper.getOutputStream().close();
+
+            assertEquals(WorkerMain.DESERTED, keeper.waitFor());
+        } finally {
+            keeper.destroyForcibly();
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void theExitCodeWaitsForACarrierThatKnowsTheSecret() throws Exception {
+        Process keeper = keeperOf("-no-such-option");
         try {
             Note secret = new Note(Note.Kind.SECRET, 0, "right");
             secret.writeTo(keeper.getOutputStream());
@@ -112,6 +139,7 @@ class KeeperTest {
                 assertEquals("1", exit.text());
                 Note.FAREWELL.writeTo(right.getOutputStream());
                 Await.until(() -> !keeper.isAlive());
+                assertEquals(0, keeper.exitValue());
             }
         } finally {
             keeper.destroyForcibly();
