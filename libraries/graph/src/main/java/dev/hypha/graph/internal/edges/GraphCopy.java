@@ -165,13 +165,14 @@ public final class GraphCopy implements GraphSource, AutoCloseable {
         void addWaiting() {
             index.prefetch(ends, 2 * waiting);
             for (int at = 0; at < waiting; at++) {
-                edge(endOf(ends[2 * at]), endOf(ends[2 * at + 1]), weights[at]);
+                edge(endOf(2 * at), endOf(2 * at + 1), weights[at]);
             }
             waiting = 0;
         }
 
-        private int endOf(byte[] id) {
-            int arrival = index.arrivalOf(id, edgesNameVertices);
+        private int endOf(int position) {
+            byte[] id = ends[position];
+            int arrival = index.arrivalOfFetched(id, position, edgesNameVertices);
             if (arrival == TextIndex.ABSENT) {
                 throw new GraphException(
                         Kind.SOURCE,

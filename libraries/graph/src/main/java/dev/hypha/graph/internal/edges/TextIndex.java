@@ -31,6 +31,7 @@ final class TextIndex implements AutoCloseable {
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final TextDictionary dictionary;
+    private final long[] hashes = new long[BATCH];
     private final long[] fetched = new long[BATCH];
     private ScratchFile slots = new ScratchFile();
 
@@ -45,7 +46,15 @@ final class TextIndex implements AutoCloseable {
     /// Returns how many other texts have arrived before this one first did; [#ABSENT] for a new one that is not added.
     int arrivalOf(byte[] text, boolean adds) {
         int count = split(text);
-        long hash = hashOf(text.length, count);
+        return arrivalOf(text, count, hashOf(text.length, count), adds);
+    }
+
+    /// The same for a text at a position of the last [#prefetch].
+    int arrivalOfFetched(byte[] text, int position, boolean adds) {
+        return arrivalOf(text, split(text), hashes[position], adds);
+    }
+
+    private int arrivalOf(byte[] text, int count, long hash, boolean adds) {
         long mask = slots.count() - 1;
         long place = hash & mask;
         for (long slot = slots.get(place); slot != 0; slot = slots.get(place)) {
@@ -63,10 +72,10 @@ final class TextIndex implements AutoCloseable {
     void prefetch(byte[][] texts, int count) {
         long mask = slots.count() - 1;
         for (int at = 0; at < count; at++) {
-            fetched[at] = hashOf(texts[at].length, split(texts[at])) & mask;
+            hashes[at] = hashOf(texts[at].length, split(texts[at]));
         }
         for (int at = 0; at < count; at++) {
-            fetched[at] = slots.get(fetched[at]) & ENTRY_MASK;
+            fetched[at] = slots.get(hashes[at] & mask) & ENTRY_MASK;
         }
         for (int at = 0; at < count; at++) {
             fetched[at] = fetched[at] == 0 ? 0 : dictionary.length(fetched[at] - 1);
@@ -75,17 +84,22 @@ final class TextIndex implements AutoCloseable {
 
     /// Refuses half a surrogate pair, which would become `?`, and so another text.
     static byte[] bytesOf(String id) {
-        for (int at = 0; at < id.length(); at++) {
-            if (Character.isSurrogate(id.charAt(at))) {
-                if (!UTF_8.newEncoder().canEncode(id)) {
-                    throw new GraphException(
-                            GraphException.Kind.SOURCE,
-                            "the id '" + id + "' has half of a surrogate pair; do not cut texts within a character");
-                }
-                break;
+        byte[] bytes = id.getBytes(UTF_8);
+        if (hasQuestionMark(bytes) && !UTF_8.newEncoder().canEncode(id)) {
+            throw new GraphException(
+                    GraphException.Kind.SOURCE,
+                    "the id '" + id + "' has half of a surrogate pair; do not cut texts within a character");
+        }
+        return bytes;
+    }
+
+    private static boolean hasQuestionMark(byte[] bytes) {
+        for (byte each : bytes) {
+            if (each == '?') {
+                return true;
             }
         }
-        return id.getBytes(UTF_8);
+        return false;
     }
 
     /// Fills the words, and returns their number.
