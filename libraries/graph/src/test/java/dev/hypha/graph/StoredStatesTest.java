@@ -37,11 +37,11 @@ class StoredStatesTest {
     }
 
     @Test
-    void aVertexOfStrongComponentsHasItsStatusLabelCountsAndPredecessors() throws Exception {
+    void aVertexOfStrongComponentsHasItsStatusRootSmallestIdCountsAndPredecessors() throws Exception {
         assertEquals(
                 5L,
                 resultOf(
                         new StrongComponents(),
-                        "01000000 0500000000000000 02000000 03000000 01000000 0900000000000000"));
+                        "01000000 0800000000000000 0500000000000000 02000000 03000000 01000000 0900000000000000"));
     }
 }
