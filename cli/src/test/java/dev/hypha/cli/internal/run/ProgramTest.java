@@ -19,6 +19,7 @@ import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -29,6 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -201,6 +205,32 @@ class ProgramTest {
         assertEquals(
                 List.of(fresh, foreign),
                 Stream.of(old, fresh, foreign).filter(Files::exists).toList());
+    }
+
+    /// javac copies a constant into its users.
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aSourceIsCompiledAgainForALibraryThatKeepsItsSizeAndTime() throws Exception {
+        Path source = write("Bill.java", "class Bill { static final int TAX = Rates.TAX; void main() {} }");
+        for (int tax : List.of(7, 8)) {
+            Path rates =
+                    write("rates/Rates.java", "class Rates { static final int TAX = " + tax + "; void main() {} }");
+            Fixtures.unpack(read(rates).jars().getFirst(), folder.resolve("classes-" + tax));
+            Path library = folder.resolve("rates.jar");
+            try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(library))) {
+                jar.setLevel(Deflater.NO_COMPRESSION);
+                jar.putNextEntry(new ZipEntry("Rates.class"));
+                Files.copy(folder.resolve("classes-" + tax + "/Rates.class"), jar);
+            }
+            Files.setLastModifiedTime(library, FileTime.fromMillis(0));
+
+            Program program = new ProgramReader(cache(), new PrintWriter(compiler), Map.of())
+                    .read(List.of(source), List.of(library.toString()), List.of(), Optional.empty());
+
+            Field copied = MainMethod.of(program).type().getDeclaredField("TAX");
+            copied.setAccessible(true);
+            assertEquals(tax, copied.get(null));
+        }
     }
 
     @Test

@@ -49,7 +49,7 @@ record SourceCompiler(RunCache cache, PrintWriter output) {
 
     private record Result(boolean succeeded, Path classes, String messages) {}
 
-    /// Reading all of the class path would take longer than compiling, so its files count by their size and time.
+    /// Reading all of the class path would take longer than compiling, so its files count by their stamps.
     private static String hashOf(List<Path> sources, List<Path> classPath) throws IOException {
         StringBuilder inputs = new StringBuilder(Runtime.version().toString());
         for (Path each : sources) {
@@ -57,8 +57,9 @@ record SourceCompiler(RunCache cache, PrintWriter output) {
         }
         for (Path entry : classPath) {
             try (Stream<Path> files = Files.exists(entry) ? Files.walk(entry) : Stream.empty()) {
-                files.map(Path::toFile)
-                        .forEach(file -> inputs.append('\n').append(List.of(file, file.length(), file.lastModified())));
+                for (Path each : files.filter(Files::isRegularFile).toList()) {
+                    inputs.append('\n').append(RunCache.stampOf(each));
+                }
             }
         }
         return Digest.of(UTF_8.encode(inputs.toString()));
