@@ -14,6 +14,11 @@
   <name>Hypha :: cli</name>
   <description>Commands for people who run clusters: nodes and tasks, certificates and their authority, policies, jobs</description>
 
+  <properties>
+    <!-- Many short classes each wait for their turn to start processes. In one JVM, they would end the build. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -18,6 +18,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- These tests end the build after an edit of a command, and each waits for processes. -->
+    <forkCount>3</forkCount>
   </properties>
 
   <!-- The archive and the image contain these, except those for tests, with all that they need. -->
@@ -154,7 +156,8 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Jars of earlier builds must not stay on the class path, and the manual is adapted only once. -->
+      <!-- Jars of earlier builds must not stay on the class path, and the manual is adapted only once. The JVMs of the
+           tests share what is in test-caches, which was made of the earlier jars. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -173,6 +176,9 @@
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}/hypha-small</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/test-caches</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -278,6 +284,8 @@
       </activation>
       <properties>
         <test.jit/>
+        <!-- The scenarios need the processors for their bursts. -->
+        <forkCount>1</forkCount>
       </properties>
     </profile>
   </profiles>

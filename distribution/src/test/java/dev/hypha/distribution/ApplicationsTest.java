@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,11 +131,11 @@ class ApplicationsTest {
     }
 
     private String hyphaRun(String program) throws Exception {
-        // With -Xshare, the launcher makes no cache of classes in the background.
+        String lean = Stream.of(RunFixture.workerOptions()).map(String::valueOf).collect(Collectors.joining(" "));
         return run(
                 project,
-                "XDG_CACHE_HOME=$PWD/.cache JDK_JAVA_OPTIONS=\"$JDK_JAVA_OPTIONS -Xshare:auto\" '" + Programs.HOME
-                        + "/bin/hypha' run --workers 1 " + program);
+                "XDG_CACHE_HOME=$PWD/.cache JDK_JAVA_OPTIONS='%s' '%s' run --workers 1 %s %s"
+                        .formatted(CachedArchive.OPTIONS, CachedArchive.LAUNCHER, lean, program));
     }
 
     @Test

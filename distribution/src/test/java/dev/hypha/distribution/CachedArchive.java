@@ -3,8 +3,11 @@ package dev.hypha.distribution;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -12,8 +15,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// A second installation of the archive, in which `hypha cache` has run, so that its commands and their local workers
 /// start with half the work. Tests of a first start use [Programs#HOME], and so do the full forms of trials.
 final class CachedArchive implements BeforeAllCallback {
-    private static final Path HOME =
-            Trial.FULL ? Programs.HOME : Path.of("target/hypha-cached").toAbsolutePath();
+    private static final Path HOME = Trial.FULL ? Programs.HOME : Programs.CACHES.resolve("hypha");
+    private static final Path MADE = Programs.CACHES.resolve("hypha.made");
 
     static final Path LAUNCHER = HOME.resolve("bin/hypha");
 
@@ -27,18 +30,23 @@ final class CachedArchive implements BeforeAllCallback {
             LEAN=$1 "$0" cache
             """;
 
-    private static boolean isMade;
-
+    /// The first JVM of the tests makes it, and the others wait.
     @Override
     public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
-        make();
-    }
-
-    /// An earlier cache is not kept: the jars of all builds have one time, so the launcher can miss a change.
-    private static synchronized void make() throws IOException, InterruptedException {
-        if (isMade || Trial.FULL) {
+        if (Trial.FULL) {
             return;
         }
+        Path lock = Files.createDirectories(Programs.CACHES).resolve("hypha.lock");
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock _ = channel.lock()) {
+            if (!Files.exists(MADE)) {
+                make();
+                Files.createFile(MADE);
+            }
+        }
+    }
+
+    private static void make() throws IOException, InterruptedException {
         NodeFolder.deleteTree(HOME);
         try (Stream<Path> all = Files.walk(Programs.HOME)) {
             for (Path each : all.filter(Files::isRegularFile).toList()) {
@@ -48,6 +56,5 @@ final class CachedArchive implements BeforeAllCallback {
             }
         }
         Programs.run("bash", "-ec", MAKE_CACHE, LAUNCHER, OPTIONS);
-        isMade = true;
     }
 }

@@ -54,6 +54,7 @@ final class MavenBundle {
                 "-Dmaven.repo.local=" + repository + " -Dmaven.repo.local.tail="
                         + System.getProperty("tutorial.repository"));
         variables.put("JDK_JAVA_OPTIONS", String.join(" ", Programs.LEAN));
+        variables.put("MAVEN_OPTS", String.join(" ", Programs.LEAN)); // `hypha run` keeps the former from Maven
         return command;
     }
 }

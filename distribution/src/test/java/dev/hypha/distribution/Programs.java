@@ -25,6 +25,9 @@ final class Programs {
     /// The archive. Take the pages of its manual from [#page].
     static final Path HOME = archive();
 
+    /// For what tests make once and then share. Each build of the archive deletes it.
+    static final Path CACHES = Path.of("target/test-caches").toAbsolutePath();
+
     /// The options of `JvmCommand` for the compiler and the collector.
     static final List<String> LEAN = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=128m");
 

@@ -34,7 +34,7 @@ abstract class RunFixture {
     static final String PRIMES_RESULT = "78498 primes below a million";
 
     /// Shared, so that each program is compiled once.
-    static final Path CACHE = Path.of("target/run-cache").toAbsolutePath();
+    static final Path CACHE = Programs.CACHES.resolve("runs");
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 

@@ -2,13 +2,11 @@ package dev.hypha.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.PortClaims;
 import dev.hypha.testkit.internal.TcpRelay;
 import java.io.IOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,8 +17,6 @@ import java.util.stream.Stream;
 /// changes nothing of the machine's own SSH setup.
 final class SshServer implements AutoCloseable {
     private static final Path SSHD = Path.of("/usr/sbin/sshd");
-
-    private static Path sharedCache;
 
     final Path home;
     final TcpRelay link;
@@ -82,18 +78,9 @@ final class SshServer implements AutoCloseable {
                 + " && eval \"$SSH_ORIGINAL_COMMAND\"'";
     }
 
-    /// Links its cache to that of the other hosts that call this.
+    /// Links its cache to that of the other hosts that call this, also in other JVMs.
     void shareCache() throws IOException {
-        Files.createSymbolicLink(home.resolve(".cache"), sharedCache());
-    }
-
-    private static synchronized Path sharedCache() throws IOException {
-        if (sharedCache == null) {
-            Path folder = Path.of("target/host-cache").toAbsolutePath();
-            NodeFolder.deleteTree(folder);
-            sharedCache = Files.createDirectory(folder);
-        }
-        return sharedCache;
+        Files.createSymbolicLink(home.resolve(".cache"), Files.createDirectories(Programs.CACHES.resolve("hosts")));
     }
 
     void forgetHostKey() throws IOException {
@@ -128,10 +115,11 @@ final class SshServer implements AutoCloseable {
         link.cut(false);
     }
 
-    /// Waits until no process is left, and checks that the only files are jars and classes.
+    /// Waits until no process is left, and checks that the only files are jars and classes. A shared cache is left out,
+    /// as another test may be writing to it.
     void assertClean() throws IOException {
         Await.value(this::processes, List::isEmpty);
-        try (Stream<Path> all = Files.walk(home, FileVisitOption.FOLLOW_LINKS)) {
+        try (Stream<Path> all = Files.walk(home)) {
             assertEquals(
                     List.of(),
                     all.filter(file -> Files.isRegularFile(file)
