@@ -15,6 +15,11 @@
   <name>Hypha :: system-tests</name>
   <description>Tests of the whole product: samples and the console in processes, and the manual</description>
 
+  <properties>
+    <!-- Most of these tests run no command. Commands tells the gate which do. -->
+    <test.on-demand>cli</test.on-demand>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
@@ -13,14 +12,9 @@ import dev.hypha.cluster.NodeChange;
 import dev.hypha.cluster.Operator;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -28,11 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
-import picocli.CommandLine;
 
 /// Nodes of a released version and of the current one form one cluster, as during an upgrade node by node. The tests of
 /// one release share its nodes.
@@ -110,57 +102,6 @@ class MixedClusterTest {
             String frame = state.isFirst() ? "[attempt 3]" : "";
             assertTrue(ended.startsWith("ended with java.io.FileNotFoundException: orders.csv in " + frame), ended);
         }
-    }
-
-    /// Calls with names also run on nodes that do not support names, and in clusters with such nodes.
-    @Test
-    void aReleasedNodeRunsCallsWithNames(@TempDir Path folder) throws Exception {
-        try (Client client = changed.client("shop.Named", first, folder.toString(), "released-1", "today-1")) {
-            Program.awaitFile(folder.resolve("half-way"));
-            assertListed(client);
-            Files.createFile(folder.resolve("go-on"));
-            for (String node : List.of("released-1", "today-1")) {
-                String ended = client.await("orders of " + node);
-                assertTrue(ended.contains("nodes=[" + node + "], sum=5050"), ended);
-            }
-        }
-    }
-
-    /// Commands of both versions ask nodes of both versions.
-    private void assertListed(Client client) throws Exception {
-        String[] place = {"--peer", first.endpoint(), "--cluster", "shop"};
-        String[] list = {"task", "ls", "--function", "Orders.walk", "-o", "json"};
-        CommandLine now = Commands.of(getClass().getClassLoader(), List.of("task"));
-        Map<Object, Object> names = Map.of();
-        while (names.size() < 2) {
-            client.assertRuns();
-            names = namesByNode(Commands.run(now, place, list));
-        }
-        String onReleased = state.isFirst() ? "null" : "orders of released-1";
-        assertEquals(Map.of("released-1", onReleased, "today-1", "orders of today-1"), names);
-        URLClassLoader loader = state.loader();
-        CommandLine then = Commands.of(loader, List.of(list));
-        String told = ReleasedState.within(loader, () -> Commands.run(then, place, list));
-        assertEquals(names.keySet(), namesByNode(told).keySet());
-        String found = Commands.run(now, place, "task", "ls", "--name", "ORDERS OF", "-o", "json");
-        assertEquals(state.isFirst() ? Map.of("today-1", "orders of today-1") : names, namesByNode(found));
-        assertEquals(state.isFirst(), found.contains("its version does not support names of calls"), found);
-        for (Map<?, ?> task : tasks(found)) {
-            String described =
-                    Commands.run(now, place, "task", "describe", task.get("id").toString());
-            assertTrue(described.contains("orders of " + task.get("node")), described);
-        }
-    }
-
-    private static Map<Object, Object> namesByNode(String json) throws IOException {
-        return tasks(json).stream()
-                .collect(Collectors.toMap(task -> task.get("node"), task -> String.valueOf(task.get("name"))));
-    }
-
-    private static List<Map<?, ?>> tasks(String json) throws IOException {
-        List<Map<?, ?>> tasks = new ArrayList<>();
-        ((List<?>) JSON.std.mapFrom(json).get("tasks")).forEach(each -> tasks.add((Map<?, ?>) each));
-        return tasks;
     }
 
     /// Members of released versions send no new calls to a cordoned node. This test spoils the nodes for others, and

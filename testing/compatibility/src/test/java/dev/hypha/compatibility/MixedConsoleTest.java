@@ -31,9 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import picocli.CommandLine;
 
-/// Today's console and commands ask a node of a released version, and show which release each node runs.
+/// Today's console asks a node of a released version, and shows which release each node runs.
 @Timeout(300)
 @Tag("process")
 class MixedConsoleTest {
@@ -104,22 +103,7 @@ class MixedConsoleTest {
                     get(http, console, "nodes"),
                     "\"release\":{\"number\":" + then.number() + ",\"commit\":\"" + state.name(),
                     "\"release\":{\"number\":" + now.number());
-
-            CommandLine commands = Commands.of(MixedConsoleTest.class.getClassLoader(), List.of("node", "ls"));
-            String[] place = {"--peer", old.endpoint(), "--cluster", "shop"};
-            Await.value(
-                    () -> Commands.run(commands, place, "node", "ls"),
-                    table -> hasRow(table, "released-1", then) && hasRow(table, "today-1", now));
-            Await.value(
-                    () -> Commands.run(commands, place, "node", "ls", "--output", "json")
-                            .replaceAll("\\s", ""),
-                    json -> json.contains("\"release\":" + then.number() + ",\"commit\":\"" + state.name())
-                            && json.contains("\"release\":" + now.number()));
         }
-    }
-
-    private static boolean hasRow(String table, String node, HyphaRelease release) {
-        return table.lines().anyMatch(row -> row.startsWith(node) && row.endsWith(" " + release.text()));
     }
 
     private static String get(HttpClient http, Console console, String route) throws IOException, InterruptedException {

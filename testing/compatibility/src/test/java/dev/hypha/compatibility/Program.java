@@ -145,10 +145,14 @@ record Program(String name, List<Path> classPath, List<String> options) {
 
     /// Starts a class as a client of a node.
     Client client(String type, ChildJvm node, String... arguments) throws Exception {
+        return new Client(loader(), type, node.endpoint(), List.of(arguments));
+    }
+
+    /// Its classes in this JVM, above those of its version of Hypha.
+    ClassLoader loader() throws IOException {
         ClassLoader hypha = release().<ClassLoader>map(ReleasedState::loader).orElse(Program.class.getClassLoader());
-        ClassLoader loader = LOADERS.computeIfAbsent(
+        return LOADERS.computeIfAbsent(
                 classPath, _ -> new URLClassLoader(name, ClassPath.urls(List.of(classPath.getFirst())), hypha));
-        return new Client(loader, type, node.endpoint(), List.of(arguments));
     }
 
     private Optional<ReleasedState> release() throws IOException {

@@ -30,6 +30,11 @@ final class SeedRunner implements AutoCloseable {
         Request with(String otherOptions) {
             return new Request(kind, seed, place, otherOptions);
         }
+
+        /// That of its result.
+        String fileName() {
+            return (kind + "-" + seed + " " + options).strip() + ".txt";
+        }
     }
 
     /// Compiles the program with a version of Hypha, so that it uses nothing that this version lacks.
@@ -85,7 +90,7 @@ final class SeedRunner implements AutoCloseable {
     }
 
     private Path file(Request request) {
-        return folder.resolve((request.kind + "-" + request.seed + " " + request.options).strip() + ".txt");
+        return folder.resolve(request.fileName());
     }
 
     @Override

@@ -23,12 +23,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 
 /// Runs drawn inputs on the last two releases and on today's code, in one JVM for each, and compares their results.
-/// `seed-differences.yaml` accepts some differences.
+/// `seed-differences.yaml` accepts some differences. A release does not run a seed whose result is in `seed-results`.
 ///
 /// `-Dhypha.test.seed` is the first seed, and `-Dhypha.test.seeds` their number.
 final class SeedSeries implements AutoCloseable {
     private static final int FULL_SEEDS = 500;
     private static final int SHOWN_PROBLEMS = 5;
+    private static final Path RECORDED = Path.of("seed-results");
 
     /// Seeds with rare inputs, whose results have changed between two releases that are no longer both compared.
     private static final Map<SeedKind, List<Long>> RARE_SEEDS = Map.of(
@@ -39,11 +40,13 @@ final class SeedSeries implements AutoCloseable {
 
     private final Class<?> test;
     private final Path folder;
+    private final Map<String, String> bucket;
+    private final Map<String, List<Path>> classPaths = new LinkedHashMap<>();
     private final Map<String, SeedRunner> runners = new LinkedHashMap<>();
     private final List<AcceptedDifference> accepted = AcceptedDifference.listed();
     private final List<String> problems = new ArrayList<>();
 
-    /// Compiles the programs, and then starts their JVMs.
+    /// Prepares a series. The JVM of a version starts with the first seed that it has to run.
     ///
     /// @param name that of its folder in `target`
     /// @param bucket gives the keys of the section `s3`
@@ -51,15 +54,11 @@ final class SeedSeries implements AutoCloseable {
         this.test = test;
         this.folder = Path.of("target", name).toAbsolutePath();
         NodeFolder.deleteTree(folder);
-        Map<String, Program> programs = new LinkedHashMap<>();
         for (ReleasedState release : ReleasedState.lastTwo()) {
-            programs.put(release.name(), SeedRunner.program(release.classPath()));
+            classPaths.put(release.name(), release.classPath());
         }
-        programs.put(TODAY, SeedRunner.program(ClassPath.forPrograms()));
-        Map<String, String> keys = bucket.call();
-        for (Map.Entry<String, Program> each : programs.entrySet()) {
-            runners.put(each.getKey(), new SeedRunner(each.getValue(), folder.resolve(each.getKey()), keys));
-        }
+        classPaths.put(TODAY, ClassPath.forPrograms());
+        this.bucket = bucket.call();
     }
 
     @Override
@@ -104,11 +103,13 @@ final class SeedSeries implements AutoCloseable {
             var _ = runner(releases.getFirst()).result(request.with(SeedInput.BEGIN));
         }
         for (String release : releases) {
-            runner(release).begin(request);
+            if (!Files.exists(recorded(release, request))) {
+                runner(release).begin(request);
+            }
         }
         runner(TODAY).begin(request);
         SeedComparison comparison = new SeedComparison(
-                input.traits(), releases, (version, options) -> runner(version).result(request.with(options)));
+                input.traits(), releases, (version, options) -> result(version, request.with(options)));
         List<Difference> differences = comparison.differences(accepted);
         for (Difference each : differences) {
             if (!each.entries().isEmpty()) {
@@ -144,7 +145,22 @@ final class SeedSeries implements AutoCloseable {
         problems.add(problem);
     }
 
-    private SeedRunner runner(String version) {
+    private String result(String version, Request request) throws IOException {
+        Path recorded = recorded(version, request);
+        return Files.exists(recorded)
+                ? Files.readString(recorded)
+                : runner(version).result(request);
+    }
+
+    private static Path recorded(String version, Request request) {
+        return RECORDED.resolve(version).resolve(request.fileName());
+    }
+
+    private SeedRunner runner(String version) throws IOException {
+        if (!runners.containsKey(version)) {
+            Program program = SeedRunner.program(Objects.requireNonNull(classPaths.get(version)));
+            runners.put(version, new SeedRunner(program, folder.resolve(version), bucket));
+        }
         return Objects.requireNonNull(runners.get(version));
     }
 

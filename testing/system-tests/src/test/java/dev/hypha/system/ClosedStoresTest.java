@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.FileCheckpointStore;
-import dev.hypha.cli.Main;
+import dev.hypha.cluster.NodeMain;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
@@ -41,7 +41,7 @@ class ClosedStoresTest {
                 store.save(new CheckpointKey("job", 1, "small"), ByteBuffer.allocate(1));
                 store.save(new CheckpointKey("job", 1, "large"), ByteBuffer.allocate(8 << 20));
             }
-            Main.main(new String[] {"node", "--config", arguments[0] + "/node.yaml"});
+            NodeMain.main(new String[] {"--config", arguments[0] + "/node.yaml"});
         }
     }
 

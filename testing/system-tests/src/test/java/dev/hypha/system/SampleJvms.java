@@ -22,6 +22,7 @@ public final class SampleJvms implements BeforeAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
+        Commands.useLogSetup();
         if (Trial.FULL) {
             return;
         }

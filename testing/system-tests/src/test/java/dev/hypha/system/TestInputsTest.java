@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,19 @@ class TestInputsTest {
         assertTrue(tests.size() > 500, tests::toString);
         assertEquals(
                 List.of(), found, "take these paths from Checkout.file, and the archive's pages from Programs.page");
+    }
+
+    /// `SampleJvms` only trains its archive of classes with that module.
+    @Test
+    void theseTestsReachCliOnlyThroughCommands() throws IOException {
+        Set<String> naming = new TreeSet<>();
+        for (Path test : SourceFiles.below(Path.of("src/test/java")).toList()) {
+            if (Files.readString(test).matches("(?s).*dev\\.hypha\\.cli\\..*")) {
+                naming.add(test.getFileName().toString());
+            }
+        }
+
+        assertEquals(Set.of("Commands.java", "SampleJvms.java"), naming, "start commands with Commands.hypha");
     }
 
     @ParameterizedTest

@@ -3,11 +3,11 @@ package dev.hypha.samples.dev;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hypha.cli.Main;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.Durable;
 import dev.hypha.samples.workers.Program;
+import dev.hypha.system.Commands;
 import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
@@ -61,7 +61,7 @@ record DevProcess(ChildJvm jvm, URI address) implements AutoCloseable {
 
     /// Runs a command of `hypha` against this cluster, and returns its output.
     String hypha(String... words) throws Exception {
-        List<String> command = Program.of(Main.class).command(words);
+        List<String> command = Commands.hypha(words);
         command.addAll(List.of("--cluster", DevCluster.NAME, "--peer", peer(), "--connect-timeout", "2m"));
         return output(new ProcessBuilder(command));
     }

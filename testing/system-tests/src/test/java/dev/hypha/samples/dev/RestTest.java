@@ -322,7 +322,6 @@ class RestTest {
                 curl.get("/timeline?function=Shop").findValuesAsText("outcome").contains("cancelled"));
         curl.expect(409, "POST", task + "/cancel");
         assertEquals(3, curl.get("/events?subject=tasks/" + id).get("events").size());
-        assertTrue(dev.hypha("task", "logs", id).contains("INFO order 1 is paid"));
     }
 
     private static void jobs() throws Exception {
@@ -543,7 +542,6 @@ class RestTest {
         assertTrue(
                 curl.post("/durable/schedule/pause", "-d", leap).get("changed").asBoolean());
         assertTrue(curl.get("/durable").at("/schedules/0/pausedSince").isTextual());
-        assertHas(dev.hypha("sql", "SELECT name FROM schedules WHERE paused_at IS NOT NULL"), "leap");
         assertHas(curl.post("/durable/schedule/trigger", "-d", leap).get("id").asText(), "hypha:schedule/leap/");
         String range =
                 "{\"name\": \"leap\", \"from\": \"2016-01-01T00:00:00Z\", \"to\": \"2021-01-01T00:00:00+01:00\"}";
