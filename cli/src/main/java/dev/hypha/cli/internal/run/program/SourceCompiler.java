@@ -28,7 +28,7 @@ record SourceCompiler(RunCache cache, PrintWriter output) {
                 .toList();
         String name = String.valueOf(sources.getFirst().getFileName()).replaceFirst("\\.java$", ".jar");
         List<Path> withNeighbours = NeighbourSources.addTo(sources);
-        return cache.file(hashOf(withNeighbours, classPath), name, jar -> {
+        return cache.file(hashOf(withNeighbours, libraries), name, jar -> {
             // Neighbours are found by their names alone, so they must not break a program that is whole without them.
             Result result = javac(sources, classPath);
             if (!result.succeeded() && withNeighbours.size() > sources.size()) {
@@ -49,17 +49,20 @@ record SourceCompiler(RunCache cache, PrintWriter output) {
 
     private record Result(boolean succeeded, Path classes, String messages) {}
 
-    /// Reading all of the class path would take longer than compiling, so its files count by their stamps.
-    private static String hashOf(List<Path> sources, List<Path> classPath) throws IOException {
+    /// Reading all of the class path would take longer than compiling, so the libraries count by their stamps. Hypha's
+    /// own files count by their size and time, which stay when an image is unpacked again.
+    private static String hashOf(List<Path> sources, Collection<Path> libraries) throws IOException {
         StringBuilder inputs = new StringBuilder(Runtime.version().toString());
         for (Path each : sources) {
             inputs.append('\n').append(each.getFileName()).append(' ').append(Digest.of(each));
         }
-        for (Path entry : classPath) {
-            try (Stream<Path> files = Files.exists(entry) ? Files.walk(entry) : Stream.empty()) {
-                for (Path each : files.filter(Files::isRegularFile).toList()) {
-                    inputs.append('\n').append(RunCache.stampOf(each));
-                }
+        for (Path jar : libraries) {
+            inputs.append('\n').append(RunCache.stampOf(jar));
+        }
+        for (ClassPathEntry own : ClassPathEntry.ofThisJvm()) {
+            try (Stream<Path> files = Files.exists(own.path()) ? Files.walk(own.path()) : Stream.empty()) {
+                files.map(Path::toFile)
+                        .forEach(file -> inputs.append('\n').append(List.of(file, file.length(), file.lastModified())));
             }
         }
         return Digest.of(UTF_8.encode(inputs.toString()));
