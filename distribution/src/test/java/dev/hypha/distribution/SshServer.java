@@ -1,7 +1,5 @@
 package dev.hypha.distribution;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.PortClaims;
@@ -11,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// A host for `hypha run`: an `sshd` on loopback with its own keys and home, behind a link that can break. It reads and
 /// changes nothing of the machine's own SSH setup.
@@ -115,17 +112,20 @@ final class SshServer implements AutoCloseable {
         link.cut(false);
     }
 
-    /// Waits until no process is left, and checks that the only files are jars and classes. A shared cache is left out,
-    /// as another test may be writing to it.
-    void assertClean() throws IOException {
+    /// Waits until no process is left, and the only files are jars and classes. A shared cache may have the drafts of
+    /// another test for a while.
+    void assertClean() {
         Await.value(this::processes, List::isEmpty);
-        try (Stream<Path> all = Files.walk(home)) {
-            assertEquals(
-                    List.of(),
-                    all.filter(file -> Files.isRegularFile(file)
-                                    && !file.toString().matches(".*(\\.jar|-classes(\\.list\\..*)?)"))
-                            .toList());
-        }
+        Await.value(this::strayFiles, List::isEmpty);
+    }
+
+    /// With the complaints of `find` about files that have vanished.
+    private List<String> strayFiles() throws InterruptedException {
+        return Programs.attempt("find", "-L", home, "-type", "f")
+                .output()
+                .lines()
+                .filter(file -> !file.matches(".*(\\.jar|-classes(\\.list\\..*)?)"))
+                .toList();
     }
 
     @Override
