@@ -43,7 +43,6 @@ class JsonFieldsTest {
     private static String[] place;
     private static CommandLine now;
     private static Path job;
-    private static JsonFields loggedToday;
 
     static List<ReleasedState> states() throws IOException {
         return ReleasedState.all();
@@ -62,7 +61,6 @@ class JsonFieldsTest {
                 "name: ranks\nsource: {type: edges, path: %s}\nalgorithm: {name: wcc}\nsink: {type: files, path: %s}\n"
                         .formatted(folder.resolve("edges.txt"), folder.resolve("components")));
         Commands.run(now, place, "job", "submit", job.toString());
-        loggedToday = JsonFields.of(logged(Program.build("today", "then", ClassPath.all())), NAMES);
     }
 
     @AfterAll
@@ -128,7 +126,10 @@ class JsonFieldsTest {
     @MethodSource("states")
     void everyFieldOfTheLogIsThere(ReleasedState state) throws Exception {
         Program released = Program.build("program", "then", state.classPath());
-        compare("the log", JsonFields.of(logged(released), NAMES), loggedToday);
+        compare(
+                "the log",
+                JsonFields.of(logged(released), NAMES),
+                JsonFields.of(logged(released.on(ClassPath.all())), NAMES));
         assertEquals("", String.join("\n", broken));
     }
 

@@ -272,7 +272,7 @@ class OwnFunctionsTest {
                 Files.createDirectories(folder.resolve(version + "-sources")).resolve("Orders.java");
         Files.writeString(file, source);
         Path classes = Files.createDirectories(folder.resolve(version));
-        String path = ClassPath.text(ClassPath.ofProcessor(ClassPath.all()));
+        String path = ClassPath.text(ClassPath.ofProcessor(ClassPath.forPrograms()));
         List<String> all = new ArrayList<>(List.of(options));
         all.addAll(List.of("-d", classes.toString(), "-classpath", path, "-processorpath", path, "-nowarn"));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();

@@ -21,6 +21,7 @@ public final class Commands {
     static void useLogSetup() {
         var _ = Checkout.rootFor(
                 "cli/src/main/java/dev/hypha/cli/LogSetup.java",
-                "cli/src/main/java/dev/hypha/cli/internal/support/DefaultLog.java");
+                "cli/src/main/java/dev/hypha/cli/internal/support/DefaultLog.java",
+                "cli/src/main/resources/META-INF/services");
     }
 }

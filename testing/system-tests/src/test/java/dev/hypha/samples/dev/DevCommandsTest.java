@@ -21,9 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Commands against `hypha dev`: which users it admits, and what they see of the work of its console. [RestTest] runs
-/// no
-/// command, so that the gate remembers it after an edit of one.
+/// Commands against `hypha dev`: which users it admits, and what they see of the work of its console. [RestTest]
+/// runs no command, so that the gate remembers it after an edit of one.
 @Timeout(300)
 @ExtendWith(SampleJvms.class)
 @Tag("process")
