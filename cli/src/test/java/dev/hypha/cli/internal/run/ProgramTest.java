@@ -209,7 +209,6 @@ class ProgramTest {
 
     /// javac copies a constant into its users.
     @Test
-    @DisabledOnOs(OS.WINDOWS)
     void aSourceIsCompiledAgainForALibraryThatKeepsItsSizeAndTime() throws Exception {
         Path source = write("Bill.java", "class Bill { static final int TAX = Rates.TAX; void main() {} }");
         for (int tax : List.of(7, 8)) {

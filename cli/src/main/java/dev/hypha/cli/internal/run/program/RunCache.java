@@ -145,27 +145,19 @@ public final class RunCache {
     ///
     /// @param name tells the readers of one file apart
     public List<String> linesAbout(Path source, String name, Reader reader) throws IOException {
-        if (!isOfUnix(source) || changed(source).plus(CLOCK_STEP_MAX).isAfter(clock.instant())) {
+        if (!source.getFileSystem().supportedFileAttributeViews().contains("unix")) {
             return reader.read(source);
         }
-        String hash = Digest.of(UTF_8.encode(stampOf(source)));
-        return Files.readAllLines(file(hash, name, made -> Files.write(made, reader.read(source))));
-    }
-
-    /// A text that changes with the content of a file, for which that is not read.
-    static String stampOf(Path file) throws IOException {
-        Object identity = isOfUnix(file) ? Files.getAttribute(file, "unix:ino") : "";
-        return List.of(file.toRealPath(), identity, Files.size(file), changed(file))
+        // Reproducible builds give each version of a jar the same time of modification, but cannot set this one.
+        Instant changed = ((FileTime) Files.getAttribute(source, "unix:ctime")).toInstant();
+        if (changed.plus(CLOCK_STEP_MAX).isAfter(clock.instant())) {
+            return reader.read(source);
+        }
+        String version = List.of(
+                        source.toRealPath(), Files.getAttribute(source, "unix:ino"), Files.size(source), changed)
                 .toString();
-    }
-
-    /// Reproducible builds give each version of a jar the same time of modification, but cannot set that of Unix.
-    private static Instant changed(Path file) throws IOException {
-        return ((FileTime) Files.getAttribute(file, isOfUnix(file) ? "unix:ctime" : "lastModifiedTime")).toInstant();
-    }
-
-    private static boolean isOfUnix(Path file) {
-        return file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        return Files.readAllLines(
+                file(Digest.of(UTF_8.encode(version)), name, made -> Files.write(made, reader.read(source))));
     }
 
     /// Returns a jar itself, and packs a folder.

@@ -49,15 +49,14 @@ record SourceCompiler(RunCache cache, PrintWriter output) {
 
     private record Result(boolean succeeded, Path classes, String messages) {}
 
-    /// Reading all of the class path would take longer than compiling, so the libraries count by their stamps. Hypha's
-    /// own files count by their size and time, which stay when an image is unpacked again.
-    private static String hashOf(List<Path> sources, Collection<Path> libraries) throws IOException {
+    /// Reading all of Hypha's own files would take longer than compiling, so these count by their size and time.
+    private String hashOf(List<Path> sources, Collection<Path> libraries) throws IOException {
         StringBuilder inputs = new StringBuilder(Runtime.version().toString());
         for (Path each : sources) {
             inputs.append('\n').append(each.getFileName()).append(' ').append(Digest.of(each));
         }
         for (Path jar : libraries) {
-            inputs.append('\n').append(RunCache.stampOf(jar));
+            inputs.append('\n').append(cache.hashOf(jar));
         }
         for (ClassPathEntry own : ClassPathEntry.ofThisJvm()) {
             try (Stream<Path> files = Files.exists(own.path()) ? Files.walk(own.path()) : Stream.empty()) {
