@@ -3,7 +3,8 @@ package dev.hypha.codec;
 /// Decides when large values of one record change from the fixed form to Fory. Generating Fory's code takes a second in
 /// a new JVM, so that happens on another thread, and only once there are enough values to gain from it. Thread safe.
 final class LargeValues {
-    private static final int OBJECTS_BEFORE_GENERATING = 20_000;
+    /// Fory's code saves some tens of nanoseconds for each object, so a job with fewer would only pay for it.
+    static final int OBJECTS_BEFORE_GENERATING = 2_000_000;
 
     private final Runnable generateCode;
     private long objects;

@@ -176,6 +176,9 @@ class FixedFormTest {
         assertEquals(FixedForms.LIST_MARK, cold[0]);
         assertEquals(items, Wire.value(reader, cold));
         assertFalse(writer.isReadyToWrite(Item.class));
+        for (int sent = 0; sent < LargeValues.OBJECTS_BEFORE_GENERATING; sent += items.size()) {
+            assertEquals(items.size(), ((List<?>) Wire.value(reader, Wire.bytes(agreed, items))).size());
+        }
         Await.value(
                 () -> {
                     byte[] bytes = Wire.bytes(agreed, items);
