@@ -1,6 +1,7 @@
 package dev.hypha.bench.transfers;
 
 import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Runs;
 import dev.hypha.bench.support.Size;
 import dev.hypha.bench.support.SlowLink;
 import dev.hypha.bench.support.TempFolder;
@@ -36,6 +37,9 @@ public final class TransferSpeed {
             return Math.max((double) files * bytes / BYTES_PER_SECOND, files * seconds / (HOSTS * PROCESSORS));
         }
     }
+
+    /// In seconds.
+    private record Times(double ofBatch, double ofCommand) {}
 
     private static final List<Batch> BATCHES = List.of(
             new Batch("large", Size.of(32, 2), Size.of(20_000_000, 200_000), Size.of(1, 0)),
@@ -115,6 +119,7 @@ public final class TransferSpeed {
                 22));
         try {
             fillCaches();
+            Runs.describe();
             Figures.header(
                     "batch",
                     "files",
@@ -149,12 +154,10 @@ public final class TransferSpeed {
 
     private void measure(Batch batch, boolean withParallel) throws Exception {
         writeInputs(batch);
-        long begun = System.nanoTime();
-        double ofBatch = runHypha(batch);
-        double ours = (System.nanoTime() - begun) / 1e9;
-        checkAndDeleteOutputs(batch);
+        Runs<Times> runs = Runs.alternate(List.of(batch), this::timeHypha);
+        double ours = runs.median(0, Times::ofCommand);
         double theirs = Double.NaN;
-        if (withParallel) {
+        if (withParallel) { // only once, as it needs minutes for small files
             theirs = Figures.seconds(() -> runParallel(batch));
             checkAndDeleteOutputs(batch);
         }
@@ -165,11 +168,19 @@ public final class TransferSpeed {
                 batch.bytes / 1000,
                 Math.round(batch.seconds),
                 ideal,
-                ofBatch / ideal,
+                runs.spread(0, times -> times.ofBatch / ideal),
                 ours,
                 theirs,
                 ours / theirs);
         NodeFolder.deleteTree(folder.resolve(batch.name));
+    }
+
+    private Times timeHypha(Batch batch) throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        double ofBatch = runHypha(batch);
+        double ofCommand = (System.nanoTime() - begun) / 1e9;
+        checkAndDeleteOutputs(batch);
+        return new Times(ofBatch, ofCommand);
     }
 
     private List<String> inputsOf(Batch batch) {
