@@ -10,10 +10,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
@@ -149,77 +152,42 @@ class SentMessagesTest {
                                 COUNTER, Optional.of(combiner), sender, (vertex, sum) -> sum.forEach(vertex::value))));
     }
 
-    @SuppressWarnings("ArrayRecordComponent") // a message that a combiner can change
-    private record Tally(long id, long[] counts) {}
+    private static final List<double[]> CENTRES = List.of(new double[] {0}, new double[] {1}, new double[] {2});
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void recordsWithArraysAreCopiedWithoutTheirType(boolean changesFirst) throws Exception {
-        AtomicLong writes = new AtomicLong();
-        ValueType<Tally> type = new ValueType<>() {
-            @Override
-            public void write(Tally tally, ColumnWriter out) throws IOException, InterruptedException {
-                writes.incrementAndGet();
-                out.writeLong(tally.id());
-                ValueType.LONGS.write(tally.counts(), out);
-            }
-
-            @Override
-            public Tally read(ColumnReader in) throws IOException, InterruptedException {
-                return new Tally(in.readLong(), ValueType.LONGS.read(in));
-            }
-
-            @Override
-            public String toResultText(Tally tally) {
-                return Long.toString(tally.counts()[0]);
-            }
-        };
-        BinaryOperator<Tally> combiner = (one, other) -> {
-            Tally sum = changesFirst ? one : other;
-            sum.counts()[0] = one.counts()[0] + other.counts()[0];
-            return sum;
-        };
-        TwoSteps<Tally> program = new TwoSteps<>(
-                type,
-                Optional.of(combiner),
-                vertex -> vertex.sendToNeighbours(new Tally(vertex.id(), new long[] {1})),
-                (vertex, sum) -> sum.forEach(vertex::value));
-
-        assertEquals("1 null\n2 null\n3 2\n4 2\n5 2\n", written("1 3, 2 3, 1 4, 2 4, 1 5, 2 5", program));
-        assertEquals(1, writes.get());
-    }
-
-    /// Its constructor makes no copy of a value that is above 2.
-    @SuppressWarnings("ArrayRecordComponent") // likewise
-    private record Halved(long[] value) {
-        Halved {
-            value = new long[] {value[0] > 2 ? value[0] / 2 : value[0]};
-        }
-    }
+    @SuppressWarnings("ArrayRecordComponent") // it is compared by identity
+    private record Near(double[] centre) {}
 
     @Test
-    void aCombinerGetsNoCopyThatAConstructorHasChanged() throws Exception {
-        ValueType<Halved> type = new ValueType<>() {
+    void aCombinerGetsTheConstantArraysThatATypeReadsBack() throws Exception {
+        assertEquals(List.of(1, 1, 1), nearestCentres(centre -> centre, centre -> centre));
+        assertEquals(List.of(1, 1, 1), nearestCentres(Near::new, Near::centre));
+    }
+
+    private static <M> List<Integer> nearestCentres(Function<double[], M> messageOf, Function<M, double[]> centreOf)
+            throws InterruptedException {
+        ValueType<M> byIndex = new ValueType<>() {
             @Override
-            public void write(Halved halved, ColumnWriter out) throws IOException, InterruptedException {
-                out.writeLong(halved.value()[0]);
+            public void write(M message, ColumnWriter out) throws IOException, InterruptedException {
+                out.writeInt(CENTRES.indexOf(centreOf.apply(message)));
             }
 
             @Override
-            public Halved read(ColumnReader in) throws IOException, InterruptedException {
-                return new Halved(new long[] {in.readLong()});
+            public M read(ColumnReader in) throws IOException, InterruptedException {
+                return messageOf.apply(CENTRES.get(in.readInt()));
             }
         };
-        TwoSteps<Halved> program = new TwoSteps<>(
-                type,
-                Optional.of(BinaryOperator.maxBy(Comparator.comparingLong(each -> each.value()[0]))),
-                vertex -> vertex.sendToNeighbours(new Halved(new long[] {vertex.id()})),
-                (vertex, best) -> best.forEach(vertex::value));
+        Queue<Integer> heard = new ConcurrentLinkedQueue<>();
+        TwoSteps<M> program = new TwoSteps<>(
+                byIndex,
+                Optional.of(BinaryOperator.minBy(Comparator.comparingDouble(each -> centreOf.apply(each)[0]))),
+                vertex -> vertex.sendToNeighbours(messageOf.apply(CENTRES.get((int) vertex.id() % 3))),
+                (_, nearest) -> nearest.forEach(each -> heard.add(CENTRES.indexOf(centreOf.apply(each)))));
 
-        Map<String, Object> best =
-                Jobs.results(GraphJob.of(Jobs.graph("1 3, 40 3"), program).workers(1));
-
-        assertArrayEquals(new long[] {20}, ((Halved) best.get("3")).value());
+        GraphJob.of(Jobs.graph("1 3, 2 3, 1 4, 2 4, 1 5, 2 5"), program)
+                .workers(1)
+                .sink(GraphSink.callback((_, _) -> {}))
+                .run();
+        return List.copyOf(heard);
     }
 
     private record Offer(long distance, List<Long> via) {}

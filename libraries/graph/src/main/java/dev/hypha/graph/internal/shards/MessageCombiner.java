@@ -7,12 +7,11 @@ import dev.hypha.graph.ColumnWriter;
 import dev.hypha.graph.ValueType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
@@ -20,21 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies a program's combiner to copies of messages. Many receivers share one message, and a combiner may change its
 /// arguments. Used by one thread.
-///
-/// Both arguments are copied each time: a combiner that has changed nothing so far may change either in its next call.
 final class MessageCombiner<M> {
-    private static final Set<Class<?>> IMMUTABLE = Set.of(
-            Boolean.class,
-            Character.class,
-            Byte.class,
-            Short.class,
-            Integer.class,
-            Long.class,
-            Float.class,
-            Double.class,
-            String.class,
-            BigDecimal.class,
-            BigInteger.class);
+    private static final Set<Class<?>> IMMUTABLE = Set.of(String.class, BigDecimal.class, BigInteger.class);
 
     private final BinaryOperator<M> combiner;
     private final ValueType<M> type;
@@ -46,9 +32,6 @@ final class MessageCombiner<M> {
     // The classes of the last message that needed no copy, and of the last that did.
     private @Nullable Class<?> immutable;
     private @Nullable Class<?> mutable;
-
-    /// For the classes of which the type has copied a message whole. What a type leaves out may be large and shared.
-    private final Map<Class<?>, Optional<FlatCopier>> copiers = new HashMap<>();
 
     /// A program that never leaves its process may have a type that cannot write or read.
     private boolean isTypeUsable = true;
@@ -63,7 +46,6 @@ final class MessageCombiner<M> {
         return combiner.apply(first, second);
     }
 
-    @SuppressWarnings("unchecked") // a clone has the class of its original
     M copyOf(M message) {
         Class<?> kind = message.getClass();
         if (kind == immutable || (kind != mutable && isImmutable(kind))) {
@@ -71,23 +53,25 @@ final class MessageCombiner<M> {
             return message;
         }
         mutable = kind;
-        if (FlatCopier.isPrimitiveArray(kind)) {
-            return (M) FlatCopier.copyOfPrimitives(message);
+        if (type.equals(ValueType.LONGS)) { // another type may read an array back as the constant that it was
+            return copyIfNumbers(message);
         }
-        Optional<FlatCopier> flat = copiers.getOrDefault(kind, Optional.empty());
-        Object copy = flat.isPresent() ? flat.get().copyOf(message) : null;
-        return copy != null ? (M) copy : copyByType(message);
-    }
-
-    private M copyByType(M message) {
         M copy = isTypeUsable ? readBack(message) : null;
         isTypeUsable = copy != null;
         // A type may round or leave out what a message has, and within one process a message keeps that.
-        if (copy == null || CopyCheck.differs(message, copy)) {
+        return copy == null || CopyCheck.differs(message, copy) ? copyIfNumbers(message) : copy;
+    }
+
+    @SuppressWarnings("unchecked") // a clone has the class of its original
+    private M copyIfNumbers(M message) {
+        Class<?> kind = message.getClass();
+        if (!kind.isArray() || !kind.getComponentType().isPrimitive()) {
             return message;
         }
-        copiers.computeIfAbsent(message.getClass(), FlatCopier::of);
-        return copy;
+        int length = Array.getLength(message);
+        Object numbers = Array.newInstance(kind.getComponentType(), length);
+        System.arraycopy(message, 0, numbers, 0, length);
+        return (M) numbers;
     }
 
     private static boolean isImmutable(Class<?> kind) {
@@ -97,7 +81,9 @@ final class MessageCombiner<M> {
     }
 
     static boolean isSimple(Class<?> kind) {
-        return kind.isPrimitive() || Enum.class.isAssignableFrom(kind) || IMMUTABLE.contains(kind);
+        return MethodType.methodType(kind).unwrap().returnType().isPrimitive()
+                || Enum.class.isAssignableFrom(kind)
+                || IMMUTABLE.contains(kind);
     }
 
     private @Nullable M readBack(M message) {
