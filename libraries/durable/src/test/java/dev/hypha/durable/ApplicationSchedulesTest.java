@@ -10,6 +10,7 @@ import dev.hypha.durable.internal.ApplicationSchedules;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,38 @@ class ApplicationSchedulesTest extends WithWorkers {
         of("shop-worker").define("cleanup", YEARLY, OF_BILLING);
         of("shop-web").define("cleanup", YEARLY, OF_BILLING);
 
-        assertStored(Map.of("cleanup--shop-worker", OF_BILLING));
+        assertStored(Map.of("cleanup", OF_BILLING));
+        assertEquals(Set.of(), paused());
+
+        of("shop-worker").define("cleanup", YEARLY, OF_BILLING);
+        assertStored(Map.of("cleanup", OF_BILLING));
+    }
+
+    @Test
+    void aPauseHoldsWhileApplicationsOfTheSameCodeGetARenamedFunction() {
+        of("shop-web").define("cleanup", YEARLY, OF_ORDERS);
+        assertTrue(durable.operator().pauseSchedule("cleanup"));
+
+        of("shop-worker").define("cleanup", YEARLY, OF_BILLING);
+        assertEquals(Set.of("cleanup", "cleanup--shop-worker"), paused());
+
+        of("shop-web").define("cleanup", YEARLY, OF_BILLING);
+        assertEquals(Set.of("cleanup"), paused());
+    }
+
+    @Test
+    void aPauseBetweenTheirStartsHoldsToo() {
+        of("shop-web").define("cleanup", YEARLY, OF_ORDERS);
+        of("shop-worker").define("cleanup", YEARLY, OF_BILLING);
+        assertTrue(durable.operator().pauseSchedule("cleanup--shop-worker"));
+
+        of("shop-web").define("cleanup", YEARLY, OF_BILLING);
+
+        assertEquals(Set.of("cleanup"), paused());
+    }
+
+    private Set<String> paused() {
+        return durable.operator().pausedSchedules().keySet();
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.OptionNote;
 import dev.hypha.durable.internal.store.Schedules.Declaration;
@@ -34,7 +35,8 @@ public final class ApplicationSchedules {
     public void define(String name, Cron cron, Call<?> call) {
         List<Declaration> all = declarations();
         String function = call.function().name();
-        String own = storedName(name, function, all);
+        String found = storedName(name, function, all);
+        String own = find(name, all).filter(this::isOwn).isPresent() ? name : found;
         Optional<Declaration> stored = find(own, all);
         EncodedCall encoded = EncodedCall.of(call, List.of(), service.host());
         var _ = Requester.current(service)
@@ -53,15 +55,16 @@ public final class ApplicationSchedules {
                     "HYP-DUR-049 an earlier release has stored {} as the schedule '{}' too, which is removed so that it runs once. Restart the application to which that name belongs",
                     function,
                     name);
-        } else if (!own.equals(name)
-                && find(name, all).filter(this::isOwn).isPresent()
-                && service.durable().unschedule(name)) {
+        } else if (!own.equals(found)) {
+            passPauseOn(found, name);
+            var _ = service.durable().unschedule(found);
             LOG.warn(
-                    "HYP-DUR-049 the schedule '{}' now runs {}, which another application has stored as '{}'. The former one is removed so that it runs once",
+                    "HYP-DUR-049 the schedules '{}' and '{}' have the same function, {}, so the second is removed",
                     name,
-                    function,
-                    own);
+                    found,
+                    function);
         } else if (stored.isEmpty() && !own.equals(name)) {
+            passPauseOn(name, own);
             Declaration other = find(name, all).orElseThrow();
             LOG.warn(
                     "HYP-DUR-049 the schedule '{}' belongs to the application {}, and runs {}. Both run: that of {} is stored as '{}'. If the other is obsolete, remove it with 'hypha durable schedule remove'",
@@ -77,6 +80,18 @@ public final class ApplicationSchedules {
                         own,
                         function,
                         it.function()));
+    }
+
+    /// The two may be one schedule whose function was renamed, which must not run against an operator's order.
+    private void passPauseOn(String from, String to) {
+        DurableOperator operator = service.durable().operator();
+        if (operator.pausedSchedules().containsKey(from) && operator.pauseSchedule(to)) {
+            LOG.warn(
+                    "HYP-DUR-049 the schedule '{}' is paused, because '{}' was. To let it run, use 'hypha durable schedule resume {}'",
+                    to,
+                    from,
+                    to);
+        }
     }
 
     /// Whether another application has defined the name at the same moment, and its definition has remained.
