@@ -53,7 +53,8 @@ public final class ScheduleWarnings implements SmartInitializingSingleton {
 
     /// This process may leave the bean of an instance method to another, which then has stored the schedule.
     private void warnOfMissingBean(Method method) {
-        String reason = "its class is no bean; add @Component, or use Durable.schedule";
+        String reason = "its class is no bean; add @Component, or use Durable.schedule, unless a profile or a condition"
+                + " leaves it out on purpose";
         if (Modifier.isStatic(method.getModifiers())) {
             warn(method, reason);
             return;
