@@ -24,6 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
 class StoreConnectionsTest extends PostgresClientContract {
@@ -73,6 +74,14 @@ class StoreConnectionsTest extends PostgresClientContract {
     void withoutAPoolerStatementsArePrepared() throws SQLException {
         try (Connection connection = settings(server.url()).connect()) {
             assertTrue(connection.unwrap(PGConnection.class).getPrepareThreshold() > 0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "off", "on", "require"})
+    void aValueOfSslThatOlderDriversIgnoreStillConnects(String value) throws SQLException {
+        try (Connection connection = settings(server.url() + "?ssl=" + value).connect()) {
+            assertTrue(connection.isValid(0));
         }
     }
 

@@ -54,11 +54,16 @@ public record PostgresSettings(
         boolean isLocal = hosts.stream().allMatch(Loopback::isHost);
         if (tls == Tls.VERIFY) {
             properties.setProperty("sslmode", isLocal ? "prefer" : "verify-full");
-        } else if (!isLocal && Stream.of("sslmode", "ssl").noneMatch(inUrl::containsKey)) {
-            WARNINGS.warn(
-                    address(),
-                    "connections to " + address() + " do not verify the server, and may be unencrypted;"
-                            + " add ?sslmode=verify-full to the url, or ?sslmode=prefer to keep it so");
+        } else if (!choosesTls(inUrl)) {
+            if (inUrl.containsKey("ssl")) { // such as ssl=on, which older drivers ignore and newer ones refuse
+                properties.setProperty("sslmode", "prefer");
+            }
+            if (!isLocal) {
+                WARNINGS.warn(
+                        address(),
+                        "connections to " + address() + " do not verify the server, and may be unencrypted;"
+                                + " add ?sslmode=verify-full to the url, or ?sslmode=prefer to keep it so");
+            }
         }
         properties.setProperty("connectTimeout", seconds(connectTimeout));
         properties.setProperty("socketTimeout", seconds(answerTimeout));
@@ -70,6 +75,11 @@ public record PostgresSettings(
         properties.setProperty("logServerErrorDetail", "false"); // details contain whole rows
         properties.setProperty("ApplicationName", application);
         return properties;
+    }
+
+    private static boolean choosesTls(Properties inUrl) {
+        return inUrl.containsKey("sslmode")
+                || Stream.of("", "true", "false").anyMatch(each -> each.equalsIgnoreCase(inUrl.getProperty("ssl")));
     }
 
     private Properties inUrl() {
