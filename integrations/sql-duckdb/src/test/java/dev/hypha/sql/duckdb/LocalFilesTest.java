@@ -106,6 +106,15 @@ class LocalFilesTest {
     }
 
     @Test
+    void jsonMayBeInJavasModifiedUtf8() throws IOException, InterruptedException {
+        String zero = "\u00C0\u0080";
+        String emoji = "\u00ED\u00A0\u00BD\u00ED\u00B8\u0080";
+        byte[] lines = ("{\"s\":\"a" + zero + "b\"}\n{\"s\":\"" + emoji + "\"}\n").getBytes(ISO_8859_1);
+
+        assertEquals("a\0b; 😀", rows(on(table(".jsonl", lines)), "select s from t"));
+    }
+
+    @Test
     void nullAnEmptyTextAndCodesStayWhatTheyAre() throws IOException, InterruptedException {
         SqlResult result = on(csv("a,b,c,d\n,\"\",0870,+49\nNULL,x,12,7\n")).query("from t");
         assertEquals(List.of(Arrays.asList(null, "", "0870", "+49"), List.of("NULL", "x", "12", "7")), result.rows());

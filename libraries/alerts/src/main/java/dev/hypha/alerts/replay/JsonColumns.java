@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hypha.text.RowFields;
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextInput;
+import dev.hypha.text.internal.ModifiedUtf8Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class JsonColumns {
 
     static List<Column> read(Path file, TextFormat format) throws IOException {
         JsonColumns all = new JsonColumns(file);
-        try (InputStream in = TextInput.open(file, format);
+        try (InputStream in = new ModifiedUtf8Json(TextInput.open(file, format));
                 JsonParser json = new ObjectMapper().createParser(in)) {
             while (json.nextToken() != null) {
                 if (json.currentToken() != JsonToken.START_ARRAY && json.currentToken() != JsonToken.END_ARRAY) {

@@ -1,6 +1,7 @@
 package dev.hypha.stream.connect;
 
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -143,6 +144,28 @@ class EventJsonTest {
         assertEquals(
                 "{\"orderId\":1,\"couponCode\":null,\"type\":\"MONDAY\"}",
                 new String(new EventJson<>(DataType.of(Coupon.class)).write(coupon), UTF_8));
+    }
+
+    @Test
+    void modifiedUtf8IsReadAlsoInFieldsThatAreSkipped() {
+        String halfAnEmoji = "\u00ED\u00A0\u00BD";
+        byte[] bytes = ("{\"orderId\":1,\"couponCode\":\"a\u00C0\u0080b\",\"unused\":\"" + halfAnEmoji + "\"}")
+                .getBytes(ISO_8859_1);
+
+        assertEquals(
+                new Coupon(1, Optional.of("a\0b"), Optional.empty()),
+                new EventJson<>(DataType.of(Coupon.class)).read(bytes, 0, bytes.length));
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Picture(byte[] data) {}
+
+    @Test
+    void bytesMayExceedJacksonsLimitForStrings() {
+        EventJson<Picture> pictures = new EventJson<>(DataType.of(Picture.class));
+        byte[] bytes = pictures.write(new Picture(new byte[16_000_000]));
+
+        assertEquals(16_000_000, pictures.read(bytes, 0, bytes.length).data().length);
     }
 
     record Entry(

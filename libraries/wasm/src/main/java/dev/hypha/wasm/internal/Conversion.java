@@ -2,7 +2,9 @@ package dev.hypha.wasm.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -26,10 +28,17 @@ import org.jspecify.annotations.Nullable;
 /// @param <T> the type of the values
 public final class Conversion<T> {
     private static final class Json {
+        /// The module's limit for its output counts, and Jackson's would also refuse 15 MB in Base64.
+        static final StreamReadConstraints ANY_STRING_LENGTH = StreamReadConstraints.builder()
+                .maxStringLength(Integer.MAX_VALUE)
+                .build();
+
         static final ObjectMapper SHARED = create();
 
         static ObjectMapper create() {
-            return JsonMapper.builder()
+            return JsonMapper.builder(JsonFactory.builder()
+                            .streamReadConstraints(ANY_STRING_LENGTH)
+                            .build())
                     .typeFactory(TypeFactory.defaultInstance()
                             .withCache(
                                     new LRUMap<Object, JavaType>(16, TypeFactory.DEFAULT_MAX_CACHE_SIZE).emptyCopy()))

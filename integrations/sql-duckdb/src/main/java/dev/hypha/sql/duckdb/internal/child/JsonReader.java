@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.hypha.text.TextInput;
+import dev.hypha.text.internal.ModifiedUtf8Json;
 import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class JsonReader {
     }
 
     FileContent copy() throws IOException {
-        try (Lines in = new Lines(TextInput.open(file.path, file.options.format()))) {
+        try (Lines in = new Lines(new ModifiedUtf8Json(TextInput.open(file.path, file.options.format())))) {
             if (file.options.skipsBroken()) {
                 copyEachLine(in);
             } else {

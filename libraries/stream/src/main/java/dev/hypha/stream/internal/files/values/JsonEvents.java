@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.internal.data.Erasure;
+import dev.hypha.text.internal.ModifiedUtf8Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Iterator;
@@ -57,6 +58,10 @@ public final class JsonEvents<T> {
             return Optional.<T>ofNullable(reader.readValue(bytes, from + skip, length - skip))
                     .orElseThrow(() -> new IllegalArgumentException("it is null"));
         } catch (IOException e) {
+            byte[] escaped = ModifiedUtf8Json.escaped(bytes, from, from + length);
+            if (escaped.length > length) {
+                return readAny(escaped, 0, escaped.length);
+            }
             throw new IllegalArgumentException(StrictJson.reason(e, bytes, from + skip, length - skip), e);
         }
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -43,6 +44,10 @@ import java.util.Optional;
 
 /// Jackson as events need it: it invents no value, cuts none, and its refusals become short sentences.
 public final class StrictJson {
+    /// The source has limited an event's size already, and Jackson's limit would also refuse 15 MB in Base64.
+    private static final StreamReadConstraints ANY_STRING_LENGTH =
+            StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build();
+
     /// The mapper of the default format.
     public static final ObjectMapper MAPPER = JacksonCaches.cleared(create(EventFormat.DEFAULT, Object.class, false));
 
@@ -67,6 +72,7 @@ public final class StrictJson {
         return JsonMapper.builder(JsonFactory.builder()
                         .disable(JsonFactory.Feature.CHARSET_DETECTION)
                         .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // as Python writes them
+                        .streamReadConstraints(ANY_STRING_LENGTH)
                         .build())
                 .addModules(
                         new Jdk8Module(),
