@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A command on this machine whose streams lead to a host, such as `ssh`. Its input ends with [Note#FAREWELL] even if
 /// this JVM is killed, because a host could not tell that from a broken link. Windows has no shell to say it.
@@ -17,6 +18,10 @@ public final class Carrier {
     private static final String FEEDER = """
             trap '' HUP INT QUIT TERM
             read -r command
+            if [ "$3" = KILL ]; then
+                [ -n "$command" ] || exit
+                echo
+            fi
             cat
             printf '\\n%s\\n' "$1"
             exec >&-
@@ -32,6 +37,9 @@ public final class Carrier {
             end "$command"
             for each in $proxies; do end "$each"; done
             """;
+
+    /// Waits for the feeder's empty line. If this JVM is killed before the feeder has the id, nobody could end a proxy.
+    private static final List<String> AFTER_FEEDER = List.of("/bin/sh", "-c", "read -r empty && exec \"$@\"", "sh");
 
     /// How a command is ended that does not end with its input.
     public enum Ending {
@@ -67,17 +75,26 @@ public final class Carrier {
             Process process = command.start();
             return new Carrier(process, process, ending);
         }
-        ProcessBuilder feeder = OwnSession.shell(
-                FEEDER, List.of(Note.FAREWELL.line(), Long.toString(ending.after.toSeconds()), ending.name()));
-        List<Process> both =
-                ProcessBuilder.startPipeline(List.of(feeder.redirectError(ProcessBuilder.Redirect.DISCARD), command));
-        Carrier carrier = new Carrier(both.getLast(), both.getFirst(), ending);
+        Carrier carrier = startBehindFeeder(command, ending);
         carrier.input().write((carrier.process.pid() + "\n").getBytes(UTF_8));
         carrier.input().flush();
         if (ending == Ending.KILL) {
             carrier.proxies.watch(carrier.process);
         }
         return carrier;
+    }
+
+    /// The feeder then waits for the command's id.
+    static Carrier startBehindFeeder(ProcessBuilder command, Ending ending) throws IOException {
+        if (ending == Ending.KILL) { // the others have no proxies, and a shell could drop variables that they pass on
+            command.command(Stream.concat(AFTER_FEEDER.stream(), command.command().stream())
+                    .toList());
+        }
+        ProcessBuilder feeder = OwnSession.shell(
+                FEEDER, List.of(Note.FAREWELL.line(), Long.toString(ending.after.toSeconds()), ending.name()));
+        List<Process> both =
+                ProcessBuilder.startPipeline(List.of(feeder.redirectError(ProcessBuilder.Redirect.DISCARD), command));
+        return new Carrier(both.getLast(), both.getFirst(), ending);
     }
 
     public OutputStream input() {

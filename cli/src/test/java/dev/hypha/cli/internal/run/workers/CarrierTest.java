@@ -50,6 +50,17 @@ class CarrierTest {
         }
     }
 
+    @Test
+    @Tag("process")
+    void aCommandDoesNotBeginIfThisJvmIsKilledBeforeItsFeederKnowsIt() throws Exception {
+        Carrier carrier =
+                Carrier.startBehindFeeder(OwnSession.withTerminal(List.of("echo", "begun")), Carrier.Ending.KILL);
+
+        carrier.input().close();
+
+        assertEquals(-1, carrier.output().read());
+    }
+
     private static Carrier start(String script) throws IOException {
         return Carrier.start(OwnSession.withTerminal(List.of("sh", "-c", script)), Carrier.Ending.KILL);
     }
