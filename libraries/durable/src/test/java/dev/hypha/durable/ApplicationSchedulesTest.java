@@ -106,6 +106,28 @@ class ApplicationSchedulesTest extends WithWorkers {
         assertEquals(Set.of("cleanup"), paused());
     }
 
+    @Test
+    void aPauseOfWhatAReleaseHasStoredMeanwhileHoldsToo() {
+        of("orders").define("cleanup", YEARLY, OF_ORDERS);
+        of("billing").define("cleanup", YEARLY, OF_BILLING);
+        durable.schedule("cleanup", YEARLY, OF_BILLING);
+        assertTrue(durable.operator().pauseSchedule("cleanup"));
+
+        of("billing").define("cleanup", YEARLY, OF_BILLING);
+
+        assertEquals(Set.of("cleanup--billing"), paused());
+    }
+
+    @Test
+    void aRemovalBetweenTheirStartsTakesBothNames() {
+        of("shop-web").define("cleanup", YEARLY, OF_ORDERS);
+        of("shop-worker").define("cleanup", YEARLY, OF_BILLING);
+
+        of("shop-web").remove("cleanup", OF_BILLING);
+
+        assertStored(Map.of());
+    }
+
     private Set<String> paused() {
         return durable.operator().pausedSchedules().keySet();
     }

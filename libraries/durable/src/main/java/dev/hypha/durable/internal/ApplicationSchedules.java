@@ -12,6 +12,7 @@ import dev.hypha.spi.internal.NodeLog;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 
 /// Stores the schedules that one application declares. Several applications may share a database, and choose the same
@@ -49,25 +50,29 @@ public final class ApplicationSchedules {
                                         .orElse(encoded)),
                         Boolean.class);
         if (!own.equals(name)
-                && find(name, all).filter(it -> it.function().equals(function)).isPresent()
-                && service.durable().unschedule(name)) {
+                && find(name, all).filter(it -> it.function().equals(function)).isPresent()) {
+            merge(name, own);
             LOG.warn(
                     "HYP-DUR-049 an earlier release has stored {} as the schedule '{}' too, which is removed so that it runs once. Restart the application to which that name belongs",
                     function,
                     name);
         } else if (!own.equals(found)) {
-            passPauseOn(found, name);
-            var _ = service.durable().unschedule(found);
+            merge(found, name);
             LOG.warn(
                     "HYP-DUR-049 the schedules '{}' and '{}' have the same function, {}, so the second is removed",
                     name,
                     found,
                     function);
         } else if (stored.isEmpty() && !own.equals(name)) {
-            passPauseOn(name, own);
+            try {
+                passPauseOn(name, own);
+            } catch (DurableException e) {
+                var _ = service.durable().unschedule(own); // or the next attempt would find it, and leave it running
+                throw e;
+            }
             Declaration other = find(name, all).orElseThrow();
             LOG.warn(
-                    "HYP-DUR-049 the schedule '{}' belongs to the application {}, and runs {}. Both run: that of {} is stored as '{}'. If the other is obsolete, remove it with 'hypha durable schedule remove'",
+                    "HYP-DUR-049 the schedule '{}' belongs to the application {}, and runs {}. Both are kept: that of {} is stored as '{}'. If the other is obsolete, remove it with 'hypha durable schedule remove'",
                     name,
                     other.application().orElseThrow(),
                     other.function(),
@@ -82,12 +87,19 @@ public final class ApplicationSchedules {
                         it.function()));
     }
 
+    private void merge(String removed, String kept) {
+        passPauseOn(removed, kept);
+        var _ = service.durable().unschedule(removed);
+    }
+
     /// The two may be one schedule whose function was renamed, which must not run against an operator's order.
     private void passPauseOn(String from, String to) {
         DurableOperator operator = service.durable().operator();
-        if (operator.pausedSchedules().containsKey(from) && operator.pauseSchedule(to)) {
+        Set<String> paused = operator.pausedSchedules().keySet();
+        if (paused.contains(from) || paused.contains(to)) {
+            var _ = operator.pauseSchedule(to);
             LOG.warn(
-                    "HYP-DUR-049 the schedule '{}' is paused, because '{}' was. To let it run, use 'hypha durable schedule resume {}'",
+                    "HYP-DUR-049 the schedule '{}' is paused, because an operator has paused it or '{}'. To let it run, use 'hypha durable schedule resume {}'",
                     to,
                     from,
                     to);
@@ -108,7 +120,14 @@ public final class ApplicationSchedules {
     }
 
     public void remove(String name, Call<?> call) {
-        String own = storedName(name, call.function().name(), declarations());
+        List<Declaration> all = declarations();
+        if (find(name, all).filter(this::isOwn).isPresent()) {
+            removeStored(name);
+        }
+        removeStored(storedName(name, call.function().name(), all));
+    }
+
+    private void removeStored(String own) {
         if (service.durable().unschedule(own)) {
             LOG.warn(
                     "HYP-DUR-049 the schedule '{}' is removed for all processes, because its cron is '-'. To keep only this process from running it, set hypha.durable.concurrency=0 instead",
