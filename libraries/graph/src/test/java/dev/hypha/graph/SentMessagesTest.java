@@ -152,6 +152,20 @@ class SentMessagesTest {
                                 COUNTER, Optional.of(combiner), sender, (vertex, sum) -> sum.forEach(vertex::value))));
     }
 
+    @Test
+    void aCombinerMayChangeAnArray() throws Exception {
+        TwoSteps<long[]> program = new TwoSteps<>(
+                ValueType.LONGS,
+                Optional.of((one, other) -> {
+                    one[0] += other[0];
+                    return one;
+                }),
+                vertex -> vertex.sendToNeighbours(new long[] {1}),
+                (vertex, sum) -> sum.forEach(vertex::value));
+
+        assertEquals("1 null\n2 null\n3 [2]\n4 [2]\n5 [2]\n", written("1 3, 2 3, 1 4, 2 4, 1 5, 2 5", program));
+    }
+
     private static final List<double[]> CENTRES = List.of(new double[] {0}, new double[] {1}, new double[] {2});
 
     @SuppressWarnings("ArrayRecordComponent") // it is compared by identity
