@@ -2,7 +2,6 @@ package dev.hypha.checkpoint.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -86,13 +85,21 @@ class StoreConnectionsTest extends PostgresClientContract {
     }
 
     @ParameterizedTest
-    @CsvSource({"db/one, true", "db/two?sslmode=prefer, false", "db/three?ssl=true, false", "localhost/four, false"})
-    void aServerThatIsNotVerifiedGetsAWarningUnlessTheUrlAsksForIt(String address, boolean warns) {
+    @CsvSource({
+        "db/one, true,",
+        "db/two?sslmode=prefer, false,",
+        "db/three?ssl=true, false,",
+        "localhost/four, false,",
+        "db/five?ssl=require, true, prefer"
+    })
+    void aServerThatIsNotVerifiedGetsAWarningUnlessTheUrlAsksForIt(String address, boolean warns, String addedMode) {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         PrintStream before = System.err;
         System.setErr(new PrintStream(log, true, UTF_8));
         try {
-            assertFalse(settings("jdbc:postgresql://" + address).properties().containsKey("sslmode"));
+            assertEquals(
+                    addedMode,
+                    settings("jdbc:postgresql://" + address).properties().getProperty("sslmode"));
         } finally {
             System.setErr(before);
         }
