@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.hypha.core.internal.bridge.UnitLoader;
+import dev.hypha.spi.internal.ModifiedUtf8Json;
 import dev.hypha.wasm.WasmException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -97,7 +98,7 @@ public final class Conversion<T> {
                                         .toString()
                                 : output);
             }
-            @Nullable T value = json.get().readValue(output, type);
+            @Nullable T value = json.get().readValue(ModifiedUtf8Json.escaped(output, 0, output.length), type);
             if (value == null) {
                 throw new IOException("it is null");
             }

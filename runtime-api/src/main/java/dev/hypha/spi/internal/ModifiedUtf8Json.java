@@ -1,4 +1,4 @@
-package dev.hypha.text.internal;
+package dev.hypha.spi.internal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
