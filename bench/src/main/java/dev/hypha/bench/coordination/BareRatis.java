@@ -43,6 +43,7 @@ final class BareRatis implements AutoCloseable {
             RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
             RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
             RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+            RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
             servers.add(RaftServer.newBuilder()
                     .setServerId(peers.get(i).getId())
                     .setGroup(group)

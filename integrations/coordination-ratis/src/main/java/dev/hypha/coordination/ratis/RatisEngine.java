@@ -62,7 +62,8 @@ final class RatisEngine implements ConsensusEngine {
             context.security()
                     .checkListen(InetAddress.getByName(context.listen().host()));
             StoreFiles.createFolder(context.folder());
-            RaftProperties properties = RatisProperties.of(context);
+            RaftProperties properties =
+                    RatisProperties.of(context.listen(), context.electionTimeout(), context.snapshotBytes());
             // Ratis would open every group that it finds, and fail as a whole if one is damaged.
             RaftServerConfigKeys.setStorageDir(
                     properties, List.of(context.folder().resolve("none").toFile()));

@@ -1,8 +1,8 @@
 package dev.hypha.coordination.ratis;
 
-import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.Replica;
 import dev.hypha.transport.Endpoint;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
@@ -20,11 +20,11 @@ final class RatisProperties {
 
     private RatisProperties() {}
 
-    static RaftProperties of(EngineContext context) {
+    static RaftProperties of(Endpoint.Tcp listen, Duration electionTimeout, long snapshotBytes) {
         RaftProperties properties = new RaftProperties();
-        network(properties, context.listen());
-        times(properties, context.electionTimeout().toMillis());
-        log(properties, Math.min(SEGMENT_BYTES_MAX, context.snapshotBytes() / 4));
+        network(properties, listen);
+        times(properties, electionTimeout.toMillis());
+        log(properties, Math.min(SEGMENT_BYTES_MAX, snapshotBytes / 4));
         return properties;
     }
 
@@ -62,6 +62,9 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
         // Entries that only record the commit index would double the writes to the disk.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+        // Ratis 3.3 would chain a follower's appends, so that one that fails, as a late one behind a snapshot does,
+        // fails all later ones. It would also acknowledge a longer batch that begins like one in the chain, unwritten.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         // A member that is down must not keep the log from shrinking.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
