@@ -66,6 +66,20 @@ final class Machines implements AutoCloseable {
         }
     }
 
+    /// For a test that is not about a first start: gives the hosts the jars and classes that those of earlier tests
+    /// have
+    /// got. If there are none, or they are on another file system, the hosts begin without them.
+    void fillCaches() throws InterruptedException {
+        String received = "hypha/run/received";
+        // Hard links, because an archive of classes belongs to the inodes of its jars.
+        String link = "mkdir -p \"$1\" && ln \"$0\"/*.jar \"$0\"/*-classes \"$1\"";
+        for (String host : hosts) {
+            Path own = folder.resolve("homes").resolve(host);
+            Path cache = (Files.exists(own) ? own : folder.resolve("home")).resolve(".cache");
+            Programs.attempt("sh", "-c", link, SshServer.SHARED_CACHE.resolve(received), cache.resolve(received));
+        }
+    }
+
     /// The words before a command that runs on the user's machine.
     List<String> onUsersMachine() {
         return on("user");

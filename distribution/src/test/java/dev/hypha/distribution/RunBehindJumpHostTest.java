@@ -90,6 +90,7 @@ class RunBehindJumpHostTest extends HostsSuite {
     /// Each host has a home of its own. Only that of the first leads to the user's folder.
     @Test
     void hostsThatLackTheCommonFolderOrHaveAnotherFileThereGetCopies() throws Exception {
+        machines.fillCaches();
         Path disk = Files.createDirectory(folder.resolve("disk"));
         Path common = Files.createSymbolicLink(machines.folder.resolve("home/data"), disk);
         Files.createSymbolicLink(machines.folder.resolve("homes/host-1/data"), disk);

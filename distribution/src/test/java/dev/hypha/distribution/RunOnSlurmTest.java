@@ -97,6 +97,7 @@ class RunOnSlurmTest extends SchedulerSuite {
     /// The program answers SIGTERM as `sox` does. Only its first run waits.
     @Test
     void hostsWhoseJobEndsDoNotPassHalfOfAProgramsOutputForItsResult() throws Exception {
+        machines.fillCaches();
         Path begun = folder.resolve("begun");
         String script = "trap 'exit 0' TERM; printf first; mkdir " + begun + " && sleep 600; echo ' second'";
         ChildJvm run = start(1, "-J-Dhypha.run.signal-delay-millis=5000", PAGES, 1, script);
@@ -243,6 +244,7 @@ class RunOnSlurmTest extends SchedulerSuite {
     @Test
     void videosInACommonFolderDoNotPassTheProgram() throws Exception {
         Programs.need(Installed.program("ffmpeg").isPresent(), "ffmpeg");
+        machines.fillCaches();
         Path scratch = folder.resolve("scratch");
         Path in = Files.createDirectories(scratch.resolve("in"));
         Object[] words = {"--common", scratch, TranscodeTest.SAMPLE, in, scratch.resolve("out")};

@@ -13,6 +13,9 @@ import java.util.List;
 /// A host for `hypha run`: an `sshd` on loopback with its own keys and home, behind a link that can break. It reads and
 /// changes nothing of the machine's own SSH setup.
 final class SshServer implements AutoCloseable {
+    /// The cache that hosts share.
+    static final Path SHARED_CACHE = Programs.CACHES.resolve("hosts");
+
     private static final Path SSHD = Path.of("/usr/sbin/sshd");
 
     final Path home;
@@ -77,7 +80,7 @@ final class SshServer implements AutoCloseable {
 
     /// Links its cache to that of the other hosts that call this, also in other JVMs.
     void shareCache() throws IOException {
-        Files.createSymbolicLink(home.resolve(".cache"), Files.createDirectories(Programs.CACHES.resolve("hosts")));
+        Files.createSymbolicLink(home.resolve(".cache"), Files.createDirectories(SHARED_CACHE));
     }
 
     void forgetHostKey() throws IOException {

@@ -37,6 +37,7 @@ class TranscodeTest extends RunFixture {
     void itGivesTheFilesOfAPlainLoopAlthoughAHostIsLostAndTheCallerIsKilled() throws Exception {
         Programs.need(Installed.program("ffmpeg").isPresent(), "ffmpeg");
         Machines machines = closeAtEnd(Machines.behindJumpHost(folder, 2));
+        machines.fillCaches();
         prefix.addAll(machines.onUsersMachine());
         List<String> videos = makeVideos();
         Path held = Files.createDirectory(machines.folder.resolve("held"));
