@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Follows the archive's `docs/tutorial.md` in one shell: creates its files, runs its commands, and compares their
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(600)
+@ExtendWith(CachedArchive.class)
 class TutorialTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)(?:`([^`\\s]+)`:\n\n)?```(\\w+)\n(.*?)```");
 
@@ -39,6 +42,9 @@ class TutorialTest {
         for (String port : List.of(":7100", ":7101", ":7102")) {
             page = page.replace(port, ":" + PortClaims.next());
         }
+        // The first command has no cache of classes. A reader has one by the time of these.
+        page = page.replaceAll(
+                "bin/hypha(?= node| console)", Matcher.quoteReplacement("'" + CachedArchive.LAUNCHER + "'"));
         int compared = 0;
         try (ChildJvm shell = startShell(home)) {
             String output = "";
@@ -85,6 +91,9 @@ class TutorialTest {
     private ChildJvm startShell(Path home) throws IOException {
         ProcessBuilder bash = MavenBundle.command(folder.resolve("repository"), home, "bash", "-e");
         bash.environment().put("XDG_STATE_HOME", folder.toString());
+        // The first of the seven builds archives its classes for the others.
+        String archive = " -XX:+AutoCreateSharedArchive -Xlog:cds*=off,aot*=off -XX:SharedArchiveFile=";
+        bash.environment().merge("MAVEN_OPTS", archive + folder.resolve("maven.jsa"), String::concat);
         return ChildJvm.start(bash);
     }
 
