@@ -1,5 +1,6 @@
 package dev.hypha.bench;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,10 +11,14 @@ import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.Installed;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.SharedClasses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,14 +30,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(180)
 @Tag("process")
 class BenchmarksTest {
+    private static SharedJvm shared;
+
     @TempDir
     Path folder;
 
-    /// Those with one JVM come first, so that the many JVMs of the others find an archive of classes.
+    @BeforeAll
+    @Timeout(180)
+    static void makeArchiveOfClasses() throws Exception {
+        // The variable is for the javac with which a benchmark compiles its functions for a release.
+        shared = new SharedJvm(tiny(SharedJvm.class).variables(Map.of("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")));
+        var _ = SharedClasses.trainedBy(tiny(Training.class));
+    }
+
+    @AfterAll
+    @Timeout(180)
+    static void noBenchmarkHasLeftAThread() throws Exception {
+        shared.end();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             stream.StreamSpeed                              | exactly once on RocksDB
-            coordination.CoordinationSpeed                  | first write after a killed leader
             graphs.GraphJobSpeed                            | rmat-8
             graphs.TextIdSpeed                              | rmat-8
             observation.ObservationOverhead                 | Processor time of a call
@@ -54,7 +73,13 @@ class BenchmarksTest {
             processes.ProcessSpeed                          | a batch of 20 ms calls
             """)
     void itsResultsAreRight(String command, String printed) throws Exception {
-        check("dev.hypha.bench." + command, printed);
+        assertHas(shared.run(wordsOf("dev.hypha.bench." + command)), printed);
+    }
+
+    /// It sets system properties and ends its JVM, so it cannot share one.
+    @Test
+    void theResultsOfCoordinationAreRight() throws Exception {
+        check("dev.hypha.bench.coordination.CoordinationSpeed", "first write after a killed leader");
     }
 
     /// Workers claim and end a backlog in batches. The budget does not depend on the machine's speed.
@@ -109,18 +134,28 @@ class BenchmarksTest {
         check("dev.hypha.bench." + command, printed);
     }
 
-    private String check(String command, String printed, String... options) throws Exception {
-        List<String> words = Stream.of(command.split(" +", -1))
+    private List<String> wordsOf(String command) {
+        return Stream.of(command.split(" +", -1))
                 .map(word -> word.replace("FOLDER", folder.toString()))
                 .toList();
-        // Not initialized, because a benchmark reads the properties of its own JVM.
-        Class<?> main = Class.forName(words.getFirst(), false, getClass().getClassLoader());
-        try (ChildJvm jvm = JvmCommand.of(main, words.subList(1, words.size()).toArray(String[]::new))
+    }
+
+    private static JvmCommand tiny(Class<?> main, String... arguments) {
+        return JvmCommand.of(main, arguments)
                 .options(
                         "-D" + Size.TINY + "=true",
                         "-Djmh.ignoreLock=true",
+                        "-Dio.netty.jfr.enabled=false", // as the launcher does
                         "-Dhypha.bench.checkout=" + Checkout.rootFor("testing/compatibility/released"),
-                        "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider")
+                        "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider");
+    }
+
+    /// Runs a benchmark in a JVM of its own.
+    private String check(String command, String printed, String... options) throws Exception {
+        List<String> words = wordsOf(command);
+        // Not initialized, because a benchmark reads the properties of its own JVM.
+        Class<?> main = Class.forName(words.getFirst(), false, getClass().getClassLoader());
+        try (ChildJvm jvm = tiny(main, words.subList(1, words.size()).toArray(String[]::new))
                 .options(options)
                 .start()) {
             assertEquals(0, exitOf(jvm), jvm::output);
