@@ -19,27 +19,46 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.sqlite.SQLiteDataSource;
 
 /// An empty database for one test: a SQLite file, or a schema of the shared PostgreSQL.
-public record TestDatabase(DataSource source, Map<String, String> keys) {
+///
+/// @param source opens a new connection each time
+/// @param reusing may lend a session of an earlier test instead
+public record TestDatabase(DataSource source, DataSource reusing, Map<String, String> keys) {
     private static final AtomicInteger SCHEMAS = new AtomicInteger();
+
+    private static final class BorrowedSessions extends PGSimpleDataSource {
+        private static final long serialVersionUID = 1;
+
+        private final String schema;
+
+        BorrowedSessions(String schema) {
+            this.schema = schema;
+        }
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            return Postgres.shared().borrowSession(schema);
+        }
+    }
 
     public static TestDatabase sqlite(Path file) {
         SQLiteDataSource source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + file);
         source.setBusyTimeout(60_000);
-        return new TestDatabase(source, Map.of("durable.path", file.toString()));
+        return new TestDatabase(source, source, Map.of("durable.path", file.toString()));
     }
 
     public static TestDatabase postgres() throws IOException, SQLException {
         String schema = "test_" + SCHEMAS.incrementAndGet();
         Postgres.shared().execute("CREATE SCHEMA " + schema);
-        return postgres(Postgres.shared().url() + "?currentSchema=" + schema);
+        TestDatabase direct = postgres(Postgres.shared().url() + "?currentSchema=" + schema);
+        return new TestDatabase(direct.source, new BorrowedSessions(schema), direct.keys);
     }
 
     public static TestDatabase postgres(String url) {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(url);
         source.setUser("postgres");
-        return new TestDatabase(source, Map.of("durable.url", url, "durable.username", "postgres"));
+        return new TestDatabase(source, source, Map.of("durable.url", url, "durable.username", "postgres"));
     }
 
     public boolean isSqlite() {
@@ -55,7 +74,7 @@ public record TestDatabase(DataSource source, Map<String, String> keys) {
 
     /// Runs a statement in which `$calls` stands for `hypha_durable_calls`, and returns the first column.
     public List<String> sql(String text) throws SQLException {
-        try (Connection connection = source.getConnection()) {
+        try (Connection connection = reusing.getConnection()) {
             return sql(connection, text);
         }
     }

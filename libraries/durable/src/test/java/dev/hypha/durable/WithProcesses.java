@@ -158,7 +158,7 @@ abstract class WithProcesses {
     void awaitCount(String rows, long wanted) throws Exception {
         for (long count = database.count(rows); count != wanted; count = database.count(rows)) {
             long last = count;
-            Thread.sleep(100); // each look opens a connection
+            Thread.sleep(100); // each look takes processor time from the workers
             Await.until(
                     () -> wanted + " rows of " + rows + ", but there are " + last + "\n"
                             + workers.values().stream().map(ChildJvm::output).toList(),

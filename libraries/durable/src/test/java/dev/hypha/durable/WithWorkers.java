@@ -96,7 +96,7 @@ abstract class WithWorkers {
             return DurableOptions.dataSource(database.source());
         }
         HikariDataSource pool = new HikariDataSource();
-        pool.setDataSource(database.source());
+        pool.setDataSource(database.reusing());
         pool.setMinimumIdle(0);
         pool.setAutoCommit(false); // as many applications have it
         resources.add(pool);

@@ -24,6 +24,7 @@ public final class Postgres {
 
     private final Path data;
     private final EmbeddedPostgres server;
+    private final KeptSessions sessions;
     private List<String> command = List.of();
 
     /// The server, started by whoever asks first.
@@ -69,6 +70,7 @@ public final class Postgres {
                 .setServerConfig("full_page_writes", "on")
                 .setServerConfig("synchronous_commit", "on")
                 .start();
+        sessions = new KeptSessions(server.getPostgresDatabase());
     }
 
     /// SIGKILL, to the server and all its processes. One that survived would keep the server from starting again.
@@ -161,10 +163,16 @@ public final class Postgres {
         return server.getPostgresDatabase();
     }
 
+    /// Returns a session that may have been used before, which is much cheaper than one of [#connections]. It must not
+    /// be used after it is closed.
+    public Connection borrowSession(String schema) throws SQLException {
+        return sessions.borrow(schema);
+    }
+
     /// Runs statements, and returns the first column of a query.
     public List<String> execute(String sql) throws SQLException {
         List<String> values = new ArrayList<>();
-        try (Connection connection = connections().getConnection();
+        try (Connection connection = sessions.borrow("DEFAULT");
                 Statement statement = connection.createStatement()) {
             if (statement.execute(sql)) {
                 for (ResultSet rows = statement.getResultSet(); rows.next(); ) {
