@@ -9,6 +9,7 @@ import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -36,16 +37,20 @@ final class ReleasedJvm {
                 "checkpoint-jdbc",
                 "durable");
         Stream<Path> released = Stream.concat(local, Stream.of(moreJars)).map(name -> jars.resolve(name + ".jar"));
-        Stream<Path> others = JvmCommand.ownClassPath().stream()
+        List<Path> others = JvmCommand.ownClassPath().stream()
                 .filter(each -> !each.toString().contains("target")
                         || each.toString().contains("testkit-support")
-                        || each.endsWith("test-classes"));
+                        || each.endsWith("test-classes"))
+                .toList();
         ChildJvm worker = JvmCommand.of(
                         main,
                         database.keys().entrySet().stream()
                                 .map(Object::toString)
                                 .toArray(String[]::new))
-                .classPath(Stream.concat(released, others).toList())
+                .classPath(Stream.concat(released, others.stream()).toList())
+                .archiving(others.stream()
+                        .filter(each -> !each.toString().contains("dev/hypha")) // these must stay behind the release
+                        .toList())
                 .start();
         assertHas(worker.await("runs "), release);
         return worker;
