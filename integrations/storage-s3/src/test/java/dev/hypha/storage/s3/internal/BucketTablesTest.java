@@ -33,7 +33,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,12 +48,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class BucketTablesTest {
     private static final String DOWNLOAD = "GET /hypha/[^?]+";
+
+    private static Sql.Engine engine;
+
     private final ObjectPath top = Server.newPrefix();
 
     @TempDir
     Path folder;
 
     private Proxy proxy;
+
+    @BeforeAll
+    static void startEngine() {
+        engine = Sql.startEngine(500_000_000);
+    }
+
+    @AfterAll
+    static void endEngine() {
+        engine.close();
+    }
 
     @BeforeEach
     void connect() throws IOException {
@@ -77,7 +92,7 @@ class BucketTablesTest {
                 node.config(ClusterConfig.load(config, Map.of()));
             }
         })) {
-            Sql sql = Sql.of(cluster.client()).strict().waiting(ofMinutes(1));
+            Sql sql = engine.of(cluster.client()).strict().waiting(ofMinutes(1));
             var expected = sql.with(FileTable.of("sales", sales)).query(query).rows();
             assertEquals(
                     List.of(List.of(334L)),
@@ -111,18 +126,16 @@ class BucketTablesTest {
                 folder,
                 "SELECT i, DATE '2025-01-01' + i::int AS day FROM range(" + days + ") r(i)",
                 "parquet, PARTITION_BY day");
-        try (Sql.Engine engine = Sql.startEngine(500_000_000)) {
-            Sql sql = engine.local().with(FileTable.inBucket("t", top.toString()));
-            assertEquals(2, sql.query("describe t").rows().size());
-            for (String condition : List.of(
-                    "day = '2025-01-08'",
-                    "i > 0 and day > date '2025-01-09' - interval 2 day and day < '2025-01-09'",
-                    "year(day) = 2025 and strftime(day, '%m%d') in ('0108')")) {
-                assertEquals(
-                        List.of(List.of(7L)),
-                        sql.query("select i from t where " + condition).rows());
-                assertEquals(days + 2, proxy.count(DOWNLOAD), condition);
-            }
+        Sql sql = engine.local().with(FileTable.inBucket("t", top.toString()));
+        assertEquals(2, sql.query("describe t").rows().size());
+        for (String condition : List.of(
+                "day = '2025-01-08'",
+                "i > 0 and day > date '2025-01-09' - interval 2 day and day < '2025-01-09'",
+                "year(day) = 2025 and strftime(day, '%m%d') in ('0108')")) {
+            assertEquals(
+                    List.of(List.of(7L)),
+                    sql.query("select i from t where " + condition).rows());
+            assertEquals(days + 2, proxy.count(DOWNLOAD), condition);
         }
     }
 
@@ -137,7 +150,7 @@ class BucketTablesTest {
                 node.config(ClusterConfig.load(config, Map.of()));
             }
         })) {
-            Sql sql = Sql.of(cluster.client()).strict().waiting(ofMinutes(1));
+            Sql sql = engine.of(cluster.client()).strict().waiting(ofMinutes(1));
             for (String rest : List.of(
                     "where day > current_date - 1",
                     "where day >= now() - interval 1 day",
@@ -158,28 +171,26 @@ class BucketTablesTest {
                 folder,
                 "SELECT i, ['09', '10', '11'][i % 3 + 1] AS m, ['7', '10', 'a b:+', NULL][i % 4 + 1] AS k FROM range(12) r(i)",
                 format + ", PARTITION_BY (m, k)");
-        try (Sql.Engine engine = Sql.startEngine(500_000_000)) {
-            FileTable table = FileTable.inBucket("t", top.toString());
-            for (String query : List.of(
-                    "select i, m, k from t where m = '10' and k < '8'",
-                    "select i from t where k is null or k = 'a b:+'",
-                    "select i from t where m = 9 or i = 1",
-                    "select i, dropped from t where m not in ('01', '09')",
-                    "select count(*) from t where m = '12'",
-                    "select count(t.dropped) from t join (values (1)) v(i) using (i) where m = '10'",
-                    "select a.i, b.i from t a left join t b on a.i = b.i + 1 and b.m = '10' where a.m = '11'",
-                    "with u as (select i, k as m from t) select i from u where m = '10'")) {
-                assertSameBag(
-                        engine.local()
-                                .with(table.withOptions("path-columns=yes prune=no"))
-                                .query(query)
-                                .rows(),
-                        engine.local()
-                                .with(table.withOptions("path-columns=yes"))
-                                .query(query)
-                                .rows(),
-                        query);
-            }
+        FileTable table = FileTable.inBucket("t", top.toString());
+        for (String query : List.of(
+                "select i, m, k from t where m = '10' and k < '8'",
+                "select i from t where k is null or k = 'a b:+'",
+                "select i from t where m = 9 or i = 1",
+                "select i, dropped from t where m not in ('01', '09')",
+                "select count(*) from t where m = '12'",
+                "select count(t.dropped) from t join (values (1)) v(i) using (i) where m = '10'",
+                "select a.i, b.i from t a left join t b on a.i = b.i + 1 and b.m = '10' where a.m = '11'",
+                "with u as (select i, k as m from t) select i from u where m = '10'")) {
+            assertSameBag(
+                    engine.local()
+                            .with(table.withOptions("path-columns=yes prune=no"))
+                            .query(query)
+                            .rows(),
+                    engine.local()
+                            .with(table.withOptions("path-columns=yes"))
+                            .query(query)
+                            .rows(),
+                    query);
         }
     }
 
@@ -187,14 +198,12 @@ class BucketTablesTest {
     void aColumnOfATextFileHidesThatOfItsPath() throws Exception {
         Server.put(top.resolve("day=1/a.csv"), "day,n\n2,5\n");
         Server.put(top.resolve("day=2/a.csv"), "day,n\n3,6\n");
-        try (Sql.Engine engine = Sql.startEngine(500_000_000)) {
-            assertEquals(
-                    List.of(List.of(5L)),
-                    engine.local()
-                            .with(FileTable.inBucket("t", top.toString()).withOptions("path-columns=yes"))
-                            .query("select n from t where day = 2")
-                            .rows());
-        }
+        assertEquals(
+                List.of(List.of(5L)),
+                engine.local()
+                        .with(FileTable.inBucket("t", top.toString()).withOptions("path-columns=yes"))
+                        .query("select n from t where day = 2")
+                        .rows());
     }
 
     @Test
@@ -211,8 +220,7 @@ class BucketTablesTest {
                                 FileSink.intoBucket(top.toString()).gzipped().byDay("at", ZoneOffset.UTC))
                         .workers(1)
                         .exactlyOnce(store, ofMinutes(1))
-                        .start();
-                Sql.Engine engine = Sql.startEngine(500_000_000)) {
+                        .start()) {
             job.join();
             Server.put(top.resolve("earlier.jsonl"), "{\"page\":\"/\"}\n");
             SqlResult day = engine.local()
@@ -228,19 +236,16 @@ class BucketTablesTest {
     void textFollowsItsObjectsAndIsNamedByThem() throws Exception {
         ObjectPath object = top.resolve("day=1/a b.csv");
         Server.put(top.resolve("notes.txt"), "no table");
-        try (Sql.Engine engine = Sql.startEngine(500_000_000)) {
-            Sql sql = engine.local()
-                    .with(FileTable.inBucket("t", top + "/*/*.csv").withOptions("origin=yes path-columns=yes"));
-            for (long amount : List.of(1L, 2L)) {
-                Server.put(object, "shop;amount\na;" + amount);
-                assertEquals(
-                        List.of(List.of(amount, 1L, object.toString())),
-                        sql.query("select amount, day, _file from t").rows());
-            }
-            Server.put(object, "shop;amount\na;1\nb;2;3\n");
-            assertHas(
-                    assertThrows(SqlException.class, () -> sql.query("from t")).getMessage(), "line 3 of " + object);
+        Sql sql = engine.local()
+                .with(FileTable.inBucket("t", top + "/*/*.csv").withOptions("origin=yes path-columns=yes"));
+        for (long amount : List.of(1L, 2L)) {
+            Server.put(object, "shop;amount\na;" + amount);
+            assertEquals(
+                    List.of(List.of(amount, 1L, object.toString())),
+                    sql.query("select amount, day, _file from t").rows());
         }
+        Server.put(object, "shop;amount\na;1\nb;2;3\n");
+        assertHas(assertThrows(SqlException.class, () -> sql.query("from t")).getMessage(), "line 3 of " + object);
     }
 
     @Test

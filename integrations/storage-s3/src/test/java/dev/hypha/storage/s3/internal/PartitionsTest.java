@@ -236,7 +236,7 @@ class PartitionsTest {
                 node.config(configs.removeFirst());
             }
         })) {
-            Sql sql = Sql.of(cluster.client()).strict().waiting(ofMinutes(1));
+            Sql sql = engine.of(cluster.client()).strict().waiting(ofMinutes(1));
             assertAnswer("[[1254.0]]", sql, "select sum(kg)" + SECOND_DAY);
             assertAnswer("[[VARCHAR]]", sql, "select distinct typeof(n)" + SECOND_DAY);
             assertAnswer("[[3]]", sql, "select sum(n)" + SECOND_DAY, "fails with all of them", "the types of n");
