@@ -61,6 +61,9 @@ class ProcessJobTest {
     @TempDir
     private static Path folder;
 
+    /// Workers that a test has left dead. Only a further test needs them again.
+    private static final List<String> KILLED = new ArrayList<>();
+
     private static ProcessCluster cluster;
     private static Path graph;
     private static long source;
@@ -110,6 +113,9 @@ class ProcessJobTest {
                 "cdlp", Map.of("iterations", "150"),
                 "lcc", Map.of(),
                 "triangles", Map.of()));
+        while (!KILLED.isEmpty()) {
+            cluster.faults().restart(KILLED.removeLast());
+        }
         cluster.awaitConnected();
     }
 
@@ -185,13 +191,13 @@ class ProcessJobTest {
                 .driver();
 
         cluster.faults().kill(driver);
+        KILLED.add(driver);
         Files.delete(slow);
 
         assertEquals(12, job.join().supersteps());
         assertEquals(expected(spec), results(spec));
         List<String> log = job.log(0).lines();
         assertTrue(log.stream().anyMatch(line -> line.matches(".*begins after superstep [2-6]")), log::toString);
-        cluster.faults().restart(driver);
     }
 
     private static String victim(Role role, JobStatus job, Random random) throws InterruptedException {
