@@ -15,6 +15,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// Makes the JVMs that the samples start themselves ([Program]) as lean as those of [JvmCommand], with one archive of
 /// classes for all. The full forms of trials keep the settings that users have.
 public final class SampleJvms implements BeforeAllCallback {
+    private static final List<String> QUICK_START = List.of(
+            "-Dio.netty.jfr.enabled=false", // as the launcher does
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:ArchiveRelocationMode=0"); // at a random address, each pointer in the archive would have to be changed
+
+    private static final List<String> TRAININGS =
+            List.of("dev.hypha.samples.quickstart.Training", "dev.hypha.samples.dev.DevTraining");
+
     /// Starts a sample, which hands these settings on to its workers.
     public static ChildJvm start(Class<?> sample, String... arguments) throws IOException {
         return ChildJvm.start(new ProcessBuilder(Program.of(sample).command(arguments)).redirectErrorStream(true));
@@ -28,13 +36,13 @@ public final class SampleJvms implements BeforeAllCallback {
         }
         System.setProperty(
                 "hypha.samples.options",
-                Stream.concat(JvmCommand.LEAN.stream(), JvmCommand.coverageAgent().stream())
+                Stream.of(JvmCommand.LEAN.stream(), QUICK_START.stream(), JvmCommand.coverageAgent().stream())
+                        .flatMap(options -> options)
                         .collect(Collectors.joining("\n")));
         if (context.getTags().contains("essential")) {
             return; // in a build without the other samples, the archive would cost more than it saves
         }
-        SharedClasses.trainedBy(
-                        JvmCommand.of("dev.hypha.cli.TrainingRun", List.of("dev.hypha.samples.quickstart.Training")))
+        SharedClasses.trainedBy(JvmCommand.of("dev.hypha.cli.TrainingRun", TRAININGS))
                 .ifPresent(archive -> {
                     System.setProperty("hypha.aot.cache", archive.toString());
                     System.setProperty("java.class.path", SharedClasses.jarsFirst(JvmCommand.ownClassPath()));

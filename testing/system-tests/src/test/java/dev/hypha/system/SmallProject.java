@@ -66,7 +66,7 @@ final class SmallProject {
         command.addAll(List.of(options));
         command.add("verify");
         ProcessBuilder maven = new ProcessBuilder(command).directory(root.toFile());
-        maven.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        maven.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m");
         return ChildJvm.start(maven.redirectErrorStream(true)).endsWith(exit);
     }
 

@@ -152,12 +152,11 @@ class DocumentedMetricsTest {
     private static String promtool(String... arguments) throws IOException, InterruptedException {
         List<String> command =
                 Stream.concat(Stream.of("promtool"), Stream.of(arguments)).toList();
+        ProcessBuilder builder = new ProcessBuilder(command).directory(PROMETHEUS.toFile());
+        builder.environment().put("GOGC", "800"); // its tests of rules make much garbage on a small heap
         Process process;
         try {
-            process = new ProcessBuilder(command)
-                    .directory(PROMETHEUS.toFile())
-                    .redirectErrorStream(true)
-                    .start();
+            process = builder.redirectErrorStream(true).start();
         } catch (IOException e) {
             assumeTrue(false, "no promtool here; install Debian's package prometheus: " + e.getMessage());
             return "";
