@@ -1,14 +1,18 @@
 // Chromium, and what all scenarios check in it.
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import http from "node:http";
-import axe from "axe-core";
 import { chromium } from "playwright-core";
 
 export const address = new URL(process.env.CONSOLE);
 
-// Each window would load two pages for its address bar. The option replaces Playwright's, so it repeats what matters of that.
-const DISABLED = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,AimEnabled,PaintHolding,DestroyProfileOnBrowserClose,LensOverlay,OptimizationHints";
+const AXE = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
+
+// Each window would load two pages for its address bar, and start a spare process.
+// The option replaces Playwright's, so it repeats what matters of that.
+const DISABLED = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess,"
+  + "AimEnabled,PaintHolding,DestroyProfileOnBrowserClose,LensOverlay,OptimizationHints";
 
 /** Runs a scenario in a new browser. */
 export const inBrowser = (scenario) => withBrowser((browser) => inNewPage(browser, scenario));
@@ -50,7 +54,7 @@ export async function inNewPage(browser, scenario) {
 export async function inspect(page, name) {
   await page.waitForFunction(() => !document.querySelector("progress[aria-label=Loading]"));
   await page.screenshot({ path: `target/screens/${name}.png`, fullPage: true });
-  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(AXE);
   const violations = await page.evaluate(async () => (await axe.run({ resultTypes: ["violations"] })).violations);
   const serious = violations.filter((it) => ["serious", "critical"].includes(it.impact));
   assert.deepEqual(serious.map((it) => `${name}: ${it.id}: ${it.nodes[0].html}`), []);

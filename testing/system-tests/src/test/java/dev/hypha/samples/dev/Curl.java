@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.hypha.testkit.internal.Await;
@@ -16,12 +17,17 @@ import dev.hypha.testkit.internal.Installed;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /// Sends requests with `curl`, and checks every answer against `docs/openapi.json`.
 final class Curl {
@@ -29,8 +35,13 @@ final class Curl {
     static final Path SHIPPED = Checkout.file("docs/openapi.json");
     private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
 
+    /// Each request starts a process, and the console asks all nodes for it.
+    private static final Duration BETWEEN_POLLS = Duration.ofMillis(150);
+
     private final URI address;
     private final JsonNode api;
+    private final Map<String, Pattern> requestsByOperation = new TreeMap<>();
+    private final Map<JsonNode, Schema> compiled = new HashMap<>();
     private final Set<String> used = new TreeSet<>();
 
     /// @param address as `hypha dev` prints it
@@ -40,6 +51,9 @@ final class Curl {
         this.api = JSON.readTree(SHIPPED.toFile());
         // The file allows more fields, so that later versions can add some. This version must send none.
         api.at("/components/schemas").forEach(schema -> ((ObjectNode) schema).put("additionalProperties", false));
+        for (String each : described()) {
+            requestsByOperation.put(each, Pattern.compile(each.replaceAll("\\{\\w+}", "[^/]+") + "(\\?.*)?"));
+        }
     }
 
     /// All operations of the file, such as `GET /tasks`.
@@ -65,32 +79,41 @@ final class Curl {
     }
 
     JsonNode await(String path, Predicate<JsonNode> condition) throws Exception {
-        return Await.value(() -> get(path), condition);
+        JsonNode first = get(path);
+        return condition.test(first) ? first : Await.value(() -> getAfterPause(path), condition);
+    }
+
+    private JsonNode getAfterPause(String path) throws Exception {
+        Thread.sleep(BETWEEN_POLLS);
+        return get(path);
     }
 
     JsonNode expect(int status, String method, String path, String... options) throws Exception {
         JsonNode answer = unchecked(status, method, path, options);
-        String operation = described().stream()
-                .filter(each -> (method + " " + path).matches(each.replaceAll("\\{\\w+}", "[^/]+") + "(\\?.*)?"))
+        String operation = requestsByOperation.entrySet().stream()
+                .filter(each -> each.getValue().matcher(method + " " + path).matches())
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow()
+                .getKey();
         JsonNode response = status == 200
                 ? api.get("paths")
                         .get(operation.substring(method.length() + 1))
                         .get(method.toLowerCase(Locale.ROOT))
                         .at("/responses/200")
                 : api.at("/components/responses/Problem");
-        ObjectNode schema = response.at("/content/application~1json/schema").deepCopy();
-        schema.set("components", api.get("components"));
-        // As texts, because the validator's trees are those of Jackson 3.
-        assertEquals(
-                List.of(),
-                SCHEMAS.getSchema(schema.toString(), InputFormat.JSON).validate(answer.toString(), InputFormat.JSON),
-                answer::toString);
+        Schema schema = compiled.computeIfAbsent(response.at("/content/application~1json/schema"), this::compile);
+        assertEquals(List.of(), schema.validate(answer.toString(), InputFormat.JSON), answer::toString);
         if (status == 200) {
             used.add(operation);
         }
         return answer;
+    }
+
+    private Schema compile(JsonNode schema) {
+        ObjectNode whole = schema.deepCopy();
+        whole.set("components", api.get("components"));
+        // As a string, because the validator's trees are those of Jackson 3.
+        return SCHEMAS.getSchema(whole.toString(), InputFormat.JSON);
     }
 
     JsonNode unchecked(int status, String method, String path, String... options) throws Exception {
