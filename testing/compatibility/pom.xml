@@ -16,8 +16,7 @@
   <description>Gates: programs and nodes of released states work with today's code</description>
 
   <properties>
-    <!-- These tests end the build, and wait for JVMs to start. -->
-    <forkCount>2</forkCount>
+    <!-- No forkCount: each further JVM would load all releases and compile their programs again. -->
     <!-- Most of them run no command. ClassPath tells the gate which do. -->
     <test.on-demand>cli</test.on-demand>
   </properties>

@@ -13,7 +13,6 @@ import dev.hypha.cluster.Operator;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -35,7 +34,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MixedClusterTest {
     /// `released-1`, `today-1` and `released-2`, each of which has joined through the one before it.
-    private static final List<ChildJvm> NODES = new ArrayList<>();
+    private static ChildJvm first;
+
+    private static ChildJvm second;
+    private static EmbeddedNode third;
 
     private final ReleasedState state;
     private final Program released;
@@ -43,10 +45,6 @@ class MixedClusterTest {
 
     /// The version of the program that uses what only today's Hypha has.
     private final Program changed;
-
-    private ChildJvm first;
-    private ChildJvm second;
-    private ChildJvm third;
 
     MixedClusterTest(ReleasedState state) throws IOException {
         this.state = state;
@@ -61,22 +59,26 @@ class MixedClusterTest {
 
     @BeforeEach
     @Timeout(300)
-    void startNodesUnlessTheyRun() throws IOException {
-        if (NODES.size() < 3) {
+    void startNodesUnlessTheyRun() throws Exception {
+        if (third == null) {
             stopNodes();
-            NODES.add(released.node(1));
-            NODES.add(today.nodeBeside(NODES.getLast(), 1));
-            NODES.add(released.nodeBeside(NODES.getLast(), 2));
+            first = released.node(1);
+            second = today.nodeBeside(first, 1);
+            third = released.embeddedNode(2, second.endpoint());
+            second.await("released-2 has joined");
+            third.awaitNode("today-1");
         }
-        first = NODES.get(0);
-        second = NODES.get(1);
-        third = NODES.get(2);
     }
 
     @AfterParameterizedClassInvocation(injectArguments = false)
     static void stopNodes() {
-        NODES.forEach(ChildJvm::close);
-        NODES.clear();
+        try (ChildJvm _ = first;
+                ChildJvm _ = second;
+                EmbeddedNode _ = third) {
+            first = null;
+            second = null;
+            third = null;
+        }
     }
 
     @Test

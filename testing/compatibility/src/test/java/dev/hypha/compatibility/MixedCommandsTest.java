@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.HyphaRelease;
 import dev.hypha.testkit.internal.Await;
-import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -34,8 +32,8 @@ import picocli.CommandLine;
 @ParameterizedClass
 @MethodSource("states")
 class MixedCommandsTest {
-    private static ChildJvm released;
-    private static ClusterRuntime today;
+    private static EmbeddedNode released;
+    private static EmbeddedNode today;
 
     private final ReleasedState state;
 
@@ -49,22 +47,14 @@ class MixedCommandsTest {
 
     @BeforeParameterizedClassInvocation
     static void startNodes(ReleasedState state) throws Exception {
-        released = Program.build("released", "then", state.classPath()).node(1);
-        today = ReleasedState.within(
-                Program.build("today", "then", ClassPath.forPrograms()).loader(),
-                () -> ClusterRuntime.builder()
-                        .cluster("shop")
-                        .node("today-1")
-                        .listen("tcp://127.0.0.1:0")
-                        .peers(released.endpoint())
-                        .start());
-        released.await("today-1 has joined", "sees today-1 come");
+        released = Program.build("released", "then", state.classPath()).embeddedNode(1);
+        today = Program.build("today", "then", ClassPath.forPrograms()).embeddedNodeBeside(released, 1);
     }
 
     @AfterParameterizedClassInvocation(injectArguments = false)
     static void stopNodes() {
-        try (ChildJvm _ = released;
-                ClusterRuntime _ = today) {
+        try (EmbeddedNode _ = released;
+                EmbeddedNode _ = today) {
             // closes those that were started
         }
     }

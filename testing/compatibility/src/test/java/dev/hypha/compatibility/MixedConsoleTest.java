@@ -14,7 +14,6 @@ import dev.hypha.console.Console;
 import dev.hypha.core.EndedQuery;
 import dev.hypha.security.Identity;
 import dev.hypha.testkit.internal.Await;
-import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,7 +44,8 @@ class MixedConsoleTest {
     @ParameterizedTest
     @MethodSource("states")
     void theQuestionsOfAConsoleGetWhatEachStateKnowsAndItsRelease(ReleasedState state) throws Exception {
-        try (ChildJvm old = Program.build("released", "then", state.classPath()).node(1);
+        try (EmbeddedNode old =
+                        Program.build("released", "then", state.classPath()).embeddedNode(1);
                 ClusterRuntime console = ClusterRuntime.builder()
                         .cluster("shop")
                         .client()
@@ -77,7 +77,7 @@ class MixedConsoleTest {
     }
 
     /// A worker of today joins the released one. Like the client, it offers a grace that the other does not know.
-    private static void assertReleasesAreSeen(ReleasedState state, ChildJvm old, ClusterRuntime client)
+    private static void assertReleasesAreSeen(ReleasedState state, EmbeddedNode old, ClusterRuntime client)
             throws Exception {
         HyphaRelease then = new HyphaRelease(state.number(), Optional.of(state.name()));
         HyphaRelease now = HyphaRelease.current();

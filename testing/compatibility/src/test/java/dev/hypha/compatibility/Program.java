@@ -24,7 +24,8 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/// A user's program, which is built with the artifacts of one version of Hypha, and whose nodes run in separate JVMs.
+/// A user's program, which is built with the artifacts of one version of Hypha, and whose nodes run in separate JVMs
+/// unless they are embedded.
 ///
 /// @param name the first part of the names of its nodes
 /// @param classPath first the program, then Hypha and the libraries
@@ -32,7 +33,7 @@ import javax.tools.ToolProvider;
 record Program(String name, List<Path> classPath, List<String> options) {
     private static final Path SOURCES = Path.of("src", "test", "programs");
 
-    /// The sources that a program needs to have a [Client].
+    /// The sources that a program needs to have a [Client] or an [EmbeddedNode].
     static final Path CLIENT = SOURCES.resolve("client");
 
     private static final Map<List<Path>, ClassLoader> LOADERS = new ConcurrentHashMap<>();
@@ -138,6 +139,19 @@ record Program(String name, List<Path> classPath, List<String> options) {
         return node;
     }
 
+    /// Starts a node in this JVM.
+    EmbeddedNode embeddedNode(int number, String... peers) throws Exception {
+        return new EmbeddedNode(loader(), name + "-" + number, peers);
+    }
+
+    /// Starts a node in this JVM that joins the cluster of another one, and waits until they know each other.
+    EmbeddedNode embeddedNodeBeside(EmbeddedNode other, int number) throws Exception {
+        EmbeddedNode node = embeddedNode(number, other.endpoint());
+        other.awaitNode(node.name());
+        node.awaitNode(other.name());
+        return node;
+    }
+
     /// Waits for a file that a program creates as a signal.
     static void awaitFile(Path sign) {
         Await.until(sign.toString(), () -> Files.exists(sign));
@@ -145,6 +159,11 @@ record Program(String name, List<Path> classPath, List<String> options) {
 
     /// Starts a class as a client of a node.
     Client client(String type, ChildJvm node, String... arguments) throws Exception {
+        return new Client(loader(), type, node.endpoint(), List.of(arguments));
+    }
+
+    /// Starts a class as a client of a node in this JVM.
+    Client client(String type, EmbeddedNode node, String... arguments) throws Exception {
         return new Client(loader(), type, node.endpoint(), List.of(arguments));
     }
 

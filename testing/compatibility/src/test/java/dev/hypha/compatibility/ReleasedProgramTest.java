@@ -2,7 +2,6 @@ package dev.hypha.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A program that was compiled with a released version, and with its annotation processor, runs with the current jars
-/// without being compiled again.
+/// without being compiled again. [JsonFieldsTest] also starts these class files with `hypha node`.
 @Timeout(300)
 @Tag("process")
 class ReleasedProgramTest {
@@ -30,8 +29,8 @@ class ReleasedProgramTest {
     void theSameClassFilesRunWithTheCurrentJars(ReleasedState state) throws Exception {
         Program program = Program.build("program", "then", state.classPath()).on(ClassPath.forPrograms());
         Files.createFile(folder.resolve("go-on"));
-        try (ChildJvm first = program.node(1);
-                ChildJvm second = program.nodeBeside(first, 2);
+        try (EmbeddedNode first = program.embeddedNode(1);
+                EmbeddedNode second = program.embeddedNodeBeside(first, 2);
                 Client echo = program.client("shop.Main", first, "echo", "2");
                 Client walk = program.client("shop.Main", second, "walk", folder.toString())) {
             assertEquals("160 calls were right", echo.await("calls were right"));
