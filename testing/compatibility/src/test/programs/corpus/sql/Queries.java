@@ -1,6 +1,7 @@
 package corpus;
 
 import dev.hypha.compatibility.CorpusRunner;
+import dev.hypha.compatibility.SharedEngine;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.Sql;
@@ -53,14 +54,15 @@ public final class Queries {
                 : text;
     }
 
-    public static Object folders(Path folder, Path files) throws ReflectiveOperationException {
-        return query(files, ALL);
+    public static Object folders(Path folder, Path files) throws Exception {
+        return SharedEngine.serve(() -> query(files, ALL));
     }
 
-    public static Object logs(Path folder, Path file) throws ReflectiveOperationException {
-        return query(file, ALL);
+    public static Object logs(Path folder, Path file) throws Exception {
+        return SharedEngine.serve(() -> query(file, ALL));
     }
 
+    /// Here the command starts and ends an engine for each case. A shared one would read their table only once.
     public static Object queries(Path folder, Path file) throws IOException, ReflectiveOperationException {
         return query(Path.of("corpus/inputs/tables/clean.csv"), Files.readString(file));
     }
