@@ -33,6 +33,8 @@ class JsonFieldsTest {
     /// Fields whose texts are compared by programs.
     private static final Set<String> NAMES = Set.of("id", "node", "name", "function", "state", "caller");
 
+    private static final Path RECORDED_LINES = Path.of("log-lines");
+
     private final List<String> broken = new ArrayList<>();
 
     @TempDir
@@ -128,7 +130,7 @@ class JsonFieldsTest {
         Program released = Program.build("program", "then", state.classPath());
         compare(
                 "the log",
-                JsonFields.of(logged(released), NAMES),
+                JsonFields.of(loggedBy(state, released), NAMES),
                 JsonFields.of(logged(released.on(ClassPath.all())), NAMES));
         assertEquals("", String.join("\n", broken));
     }
@@ -143,6 +145,20 @@ class JsonFieldsTest {
                         "top: .nodes[].load was a number and is a text",
                         "top: .nodes[].up was true or false and is null"),
                 broken);
+    }
+
+    /// Released jars never change, so a release runs only if `log-lines` lacks its line. That is then left in
+    /// `target/log-lines`, from where it can be copied.
+    private static String loggedBy(ReleasedState state, Program released) throws Exception {
+        Path recorded = RECORDED_LINES.resolve(state + ".json");
+        if (Files.exists(recorded)) {
+            return Files.readString(recorded);
+        }
+        String line = logged(released);
+        Path copy = Path.of("target").resolve(recorded);
+        Files.createDirectories(copy.getParent());
+        Files.writeString(copy, line + "\n");
+        return line;
     }
 
     /// The line that a node logs for a function.

@@ -126,7 +126,7 @@ final class SeedSeries implements AutoCloseable {
                                 repetition(kind, seed),
                                 input.traits(),
                                 input.toString().indent(4).stripTrailing(),
-                                comparison.describe(each.release())));
+                                comparison.describe(each.release()) + originOf(each.release(), request)));
             }
         }
         accepted.stream()
@@ -154,6 +154,13 @@ final class SeedSeries implements AutoCloseable {
 
     private static Path recorded(String version, Request request) {
         return RECORDED.resolve(version).resolve(request.fileName());
+    }
+
+    private static String originOf(String release, Request request) {
+        Path recorded = recorded(release, request);
+        return Files.exists(recorded)
+                ? "the result of " + release + " is from " + recorded + "; if the input has changed, record it again\n"
+                : "";
     }
 
     private SeedRunner runner(String version) throws IOException {
