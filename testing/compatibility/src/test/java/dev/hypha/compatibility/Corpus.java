@@ -50,7 +50,7 @@ final class Corpus {
     static Results today() throws IOException, InterruptedException {
         Path file = Path.of("target", "today.tsv");
         Files.deleteIfExists(file);
-        return run(sources(_ -> true), ClassPath.forPrograms(), file);
+        return run(sources(_ -> true), ClassPath.all(), file);
     }
 
     private static List<Path> sources(Predicate<String> hasArtifact) throws IOException {
