@@ -145,7 +145,6 @@ class BenchmarksTest {
                 .options(
                         "-D" + Size.TINY + "=true",
                         "-Djmh.ignoreLock=true",
-                        "-Dio.netty.jfr.enabled=false", // as the launcher does
                         "-Dhypha.bench.checkout=" + Checkout.rootFor("testing/compatibility/released"),
                         "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider");
     }

@@ -15,10 +15,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// Makes the JVMs that the samples start themselves ([Program]) as lean as those of [JvmCommand], with one archive of
 /// classes for all. The full forms of trials keep the settings that users have.
 public final class SampleJvms implements BeforeAllCallback {
-    private static final List<String> QUICK_START = List.of(
-            "-Dio.netty.jfr.enabled=false", // as the launcher does
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:ArchiveRelocationMode=0"); // at a random address, each pointer in the archive would have to be changed
+    /// At a random address, each pointer in the archive would have to be changed.
+    private static final List<String> FIXED_ADDRESS =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
 
     private static final List<String> TRAININGS =
             List.of("dev.hypha.samples.quickstart.Training", "dev.hypha.samples.dev.DevTraining");
@@ -36,7 +35,7 @@ public final class SampleJvms implements BeforeAllCallback {
         }
         System.setProperty(
                 "hypha.samples.options",
-                Stream.of(JvmCommand.LEAN.stream(), QUICK_START.stream(), JvmCommand.coverageAgent().stream())
+                Stream.of(JvmCommand.LEAN.stream(), FIXED_ADDRESS.stream(), JvmCommand.coverageAgent().stream())
                         .flatMap(options -> options)
                         .collect(Collectors.joining("\n")));
         if (context.getTags().contains("essential")) {

@@ -37,6 +37,7 @@ public final class JvmCommand {
         List<String> options = new ArrayList<>(List.of(
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
+                "-Dio.netty.jfr.enabled=false", // as the launcher does
                 "-XX:MetaspaceSize=128m", // no full collections while it loads its classes
                 "-XX:TieredStopAtLevel=1"));
         // The user's options may choose a collector too, and two are an error.
