@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 
 /// Stores the schedules that one application declares. Several applications may share a database, and choose the same
@@ -27,6 +28,9 @@ public final class ApplicationSchedules {
     private final DurableService service;
     private final Optional<String> application;
 
+    /// New schedules beside another application's that may still lack its pause, because a request has failed.
+    private final Set<String> unsettled = ConcurrentHashMap.newKeySet();
+
     /// @param application empty if it has no name
     public ApplicationSchedules(DistributedRuntime node, Optional<String> application) {
         this.service = DurableService.of(node);
@@ -39,6 +43,9 @@ public final class ApplicationSchedules {
         String found = storedName(name, function, all);
         String own = find(name, all).filter(this::isOwn).isPresent() ? name : found;
         Optional<Declaration> stored = find(own, all);
+        if (stored.isEmpty() && !own.equals(name)) {
+            unsettled.add(own);
+        }
         EncodedCall encoded = EncodedCall.of(call, List.of(), service.host());
         var _ = Requester.current(service)
                 .ask(
@@ -53,7 +60,7 @@ public final class ApplicationSchedules {
                 && find(name, all).filter(it -> it.function().equals(function)).isPresent()) {
             merge(name, own);
             LOG.warn(
-                    "HYP-DUR-049 an earlier release has stored {} as the schedule '{}' too, which is removed so that it runs once. Restart the application to which that name belongs",
+                    "HYP-DUR-049 an earlier release has stored {} as the schedule '{}' too, which is removed so that it runs once. Restart the application to which that name belongs, and pause its schedule again if it was paused",
                     function,
                     name);
         } else if (!own.equals(found)) {
@@ -63,13 +70,9 @@ public final class ApplicationSchedules {
                     name,
                     found,
                     function);
-        } else if (stored.isEmpty() && !own.equals(name)) {
-            try {
-                passPauseOn(name, own);
-            } catch (DurableException e) {
-                var _ = service.durable().unschedule(own); // or the next attempt would find it, and leave it running
-                throw e;
-            }
+        } else if (unsettled.contains(own)
+                && find(name, all).filter(it -> isOfOther(it, function)).isPresent()) {
+            passPauseOn(name, own);
             Declaration other = find(name, all).orElseThrow();
             LOG.warn(
                     "HYP-DUR-049 the schedule '{}' belongs to the application {}, and runs {}. Both are kept: that of {} is stored as '{}'. If the other is obsolete, remove it with 'hypha durable schedule remove'",
@@ -79,6 +82,7 @@ public final class ApplicationSchedules {
                     function,
                     own);
         }
+        unsettled.remove(own);
         stored.filter(it -> it.application().isEmpty() && !it.function().equals(function))
                 .ifPresent(it -> LOG.warn(
                         "HYP-DUR-049 the schedule '{}' now runs {} instead of {}. If that belongs to another application, give each a spring.application.name, or its own name for the schedule",
