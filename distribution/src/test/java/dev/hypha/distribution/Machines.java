@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.Installed;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,10 +67,12 @@ final class Machines implements AutoCloseable {
         }
     }
 
-    /// For a test that is not about a first start: gives the hosts the jars and classes that those of earlier tests
-    /// have
-    /// got. If there are none, or they are on another file system, the hosts begin without them.
+    /// Gives the hosts the jars and classes of earlier tests, for a test that is not about a first start. They begin
+    /// without these in a full trial, if there are none yet, or if they are on another file system.
     void fillCaches() throws InterruptedException {
+        if (Trial.FULL) {
+            return;
+        }
         String received = "hypha/run/received";
         // Hard links, because an archive of classes belongs to the inodes of its jars.
         String link = "mkdir -p \"$1\" && ln \"$0\"/*.jar \"$0\"/*-classes \"$1\"";

@@ -34,7 +34,7 @@ class ThumbnailsTest extends RunFixture {
         List<String> photos = drawPhotos();
         // Each login waits for the other, so the hosts must start in parallel.
         SshServer one = usedHost("big-1", "touch ../here; until [ -e ../../big-2/here ]; do sleep 0.1; done");
-        SshServer two = usedHost("big-2", "touch ../here; until [ -e ../../big-1/here ]; do sleep 0.1; done");
+        SshServer two = host("big-2", "touch ../here; until [ -e ../../big-1/here ]; do sleep 0.1; done");
         // The caller waits when it writes to this pipe, so the batch cannot end before the kill. It is the last
         // photo's, so that all others are written before.
         Path pipe = Files.createDirectory(folder.resolve("out")).resolve(photos.getLast() + ".jpg");
