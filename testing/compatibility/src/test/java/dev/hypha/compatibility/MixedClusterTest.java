@@ -33,9 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("states")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MixedClusterTest {
-    /// `released-1`, `today-1` and `released-2`, each of which has joined through the one before it.
+    // `released-1`, `today-1` and `released-2`, each of which has joined through the one before it.
     private static ChildJvm first;
-
     private static ChildJvm second;
     private static EmbeddedNode third;
 
