@@ -14,8 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteDataSource;
 
 /// An empty database for one test: a SQLite file, or a schema of the shared PostgreSQL.
@@ -40,8 +43,35 @@ public record TestDatabase(DataSource source, DataSource reusing, Map<String, St
         }
     }
 
+    private static final class SqliteFile extends SQLiteDataSource {
+        private final ReadWriteLock opening = new ReentrantReadWriteLock();
+        private boolean refuses;
+
+        @Override
+        public SQLiteConnection getConnection(String user, String password) throws SQLException {
+            opening.readLock().lock();
+            try {
+                if (refuses) {
+                    throw new SQLException("the test has ended");
+                }
+                return super.getConnection(user, password);
+            } finally {
+                opening.readLock().unlock();
+            }
+        }
+
+        void refuse() {
+            opening.writeLock().lock();
+            try {
+                refuses = true;
+            } finally {
+                opening.writeLock().unlock();
+            }
+        }
+    }
+
     public static TestDatabase sqlite(Path file) {
-        SQLiteDataSource source = new SQLiteDataSource();
+        SQLiteDataSource source = new SqliteFile();
         source.setUrl("jdbc:sqlite:" + file);
         source.setBusyTimeout(60_000);
         return new TestDatabase(source, source, Map.of("durable.path", file.toString()));
@@ -59,6 +89,13 @@ public record TestDatabase(DataSource source, DataSource reusing, Map<String, St
         source.setUrl(url);
         source.setUser("postgres");
         return new TestDatabase(source, source, Map.of("durable.url", url, "durable.username", "postgres"));
+    }
+
+    /// A killed node may still be connecting, and would create the file again while JUnit deletes its folder.
+    void refuseConnections() {
+        if (source instanceof SqliteFile file) {
+            file.refuse();
+        }
     }
 
     public boolean isSqlite() {

@@ -60,7 +60,14 @@ abstract class WithWorkers {
     }
 
     @AfterEach
-    final void killAll() throws Exception {
+    final void endTest() throws Exception {
+        killAll();
+        if (database != null) { // it is null if it could not be made
+            database.refuseConnections();
+        }
+    }
+
+    private void killAll() throws Exception {
         started.forEach(WithWorkers::kill);
         for (AutoCloseable each : resources) {
             each.close();
