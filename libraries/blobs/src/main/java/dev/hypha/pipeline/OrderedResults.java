@@ -19,6 +19,9 @@ final class OrderedResults {
     /// What a task takes beside its input and its result.
     private static final int TASK_BYTES = 500;
 
+    /// A generous figure for what the runtime holds for a call until it has ended, beside its arguments.
+    private static final int RUNNING_CALL_BYTES = 2000;
+
     /// Of the calls for single inputs, one in so many is measured.
     private static final int CALLS_PER_SAMPLE = 16;
 
@@ -33,26 +36,33 @@ final class OrderedResults {
 
     private record Waiting(Ended ended, long bytes) {}
 
-    private final long bytesMax;
+    private final long waitingBytesMax;
+    private final long allBytesMax;
     private final Map<Long, Waiting> waiting = new HashMap<>();
     private long next;
-    private long bytes;
+    private long waitingBytes;
+    private long runningBytes;
+    private long runningInputs;
     private long argumentBytes;
-    private long resultBytes;
+    private long resultBytesPerInput;
     private boolean hasMeasuredResult;
     private boolean hasReaders;
     private boolean isCommitted;
 
-    /// @param bytesMax what may wait for a slow call. The arguments and results of running calls may take twice as much
-    OrderedResults(long bytesMax) {
-        this.bytesMax = bytesMax;
+    /// Lets an eighth of the heap wait for a slow call. With the running calls and their results, that may take a third
+    /// of the free heap.
+    ///
+    /// @param takenBytes may include garbage, so half of the heap always counts as free. It must not decide when
+    ///     results are committed, because a step would then survive a loss only by chance
+    OrderedResults(long heapBytes, long takenBytes) {
+        waitingBytesMax = heapBytes / 8;
+        allBytesMax = Math.max(heapBytes - takenBytes, heapBytes / 2) / 3;
     }
 
     /// Whether a further input may begin.
-    ///
-    /// @param running the calls whose outcomes have not been added
-    boolean hasRoom(int running) {
-        return running == 0 || (bytes < bytesMax && running * (argumentBytes + resultBytes) < 2 * bytesMax);
+    boolean hasRoom() {
+        long allBytes = waitingBytes + runningBytes + runningInputs * resultBytesPerInput;
+        return runningInputs == 0 || (waitingBytes < waitingBytesMax && allBytes < allBytesMax);
     }
 
     boolean hasMeasuredResult() {
@@ -61,9 +71,18 @@ final class OrderedResults {
 
     /// Takes note of a task before its call is spawned.
     void begin(Task task) {
+        long arguments = argumentBytes;
         if (isSample(task)) {
-            argumentBytes = recent(argumentBytes, ObjectSizes.estimate(task.call.arguments()));
+            arguments = ObjectSizes.estimate(task.call.arguments());
+            argumentBytes = recent(argumentBytes, arguments);
         }
+        task.runningBytes = RUNNING_CALL_BYTES + arguments;
+        countAsRunning(task);
+    }
+
+    private void countAsRunning(Task task) {
+        runningBytes += task.runningBytes;
+        runningInputs += task.position.count();
     }
 
     private static boolean isSample(Task task) {
@@ -76,12 +95,14 @@ final class OrderedResults {
     }
 
     void add(Task task, Outcome<Object> outcome) {
+        runningBytes -= task.runningBytes;
+        runningInputs -= task.position.count();
         hasReaders |= task.readsBuckets();
         boolean waits = task.index != next || (task.readsBuckets() && !isCommitted);
         long size = TASK_BYTES;
         if (outcome instanceof Outcome.Success<Object>(var value) && (waits || isSample(task))) {
             long estimate = ObjectSizes.estimate(value);
-            resultBytes = recent(resultBytes, estimate);
+            resultBytesPerInput = recent(resultBytesPerInput, Math.ceilDiv(estimate, task.position.count()));
             hasMeasuredResult = true;
             size += estimate;
         }
@@ -93,12 +114,12 @@ final class OrderedResults {
         }
         waiting.put(
                 task.index, new Waiting(new Ended(task.input, outcome, task.recipe, keepsCall ? task : null), size));
-        bytes += size;
+        waitingBytes += size;
     }
 
     /// Whether the results of readers have no room left to wait for the end of their step.
     boolean mustCommit() {
-        return hasReaders && !isCommitted && bytes >= bytesMax;
+        return hasReaders && !isCommitted && waitingBytes >= waitingBytesMax;
     }
 
     /// Lets the results of readers go on from now.
@@ -127,11 +148,14 @@ final class OrderedResults {
                 .filter(Task::isStale)
                 .sorted(Comparator.comparingLong(each -> each.index))
                 .toList();
-        stale.forEach(each -> remove(each.index));
+        for (Task each : stale) {
+            remove(each.index);
+            countAsRunning(each);
+        }
         return stale;
     }
 
     private void remove(long index) {
-        bytes -= Objects.requireNonNull(waiting.remove(index)).bytes;
+        waitingBytes -= Objects.requireNonNull(waiting.remove(index)).bytes;
     }
 }

@@ -11,6 +11,7 @@ import dev.hypha.Outcome;
 import dev.hypha.RetryPolicy;
 import dev.hypha.RetryRules;
 import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.core.internal.bridge.Heap;
 import dev.hypha.core.internal.bridge.MissingInput;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.NeedResources;
@@ -72,7 +73,7 @@ final class Step<T> {
     private final Recovery recovery;
     private final SlowStart slowStart;
     private final OrderedResults results =
-            new OrderedResults(Runtime.getRuntime().maxMemory() / 8);
+            new OrderedResults(Runtime.getRuntime().maxMemory(), Heap.oldBytes());
 
     /// Those whose values the program has not got yet.
     private final Set<Recipe> unclaimed = new HashSet<>();
@@ -213,7 +214,7 @@ final class Step<T> {
             next = recovery.poll().orElse(null);
             if (next == null) {
                 if (recovery.held() >= HELD_MAX
-                        || !results.hasRoom(unfinished)
+                        || !results.hasRoom()
                         || !inputs.hasNext()
                         || !(results.hasMeasuredResult() || slowStart.admits(unfinished))) {
                     return false;

@@ -39,6 +39,9 @@ final class Task implements BatchInput {
 
     int spawns;
 
+    /// What [OrderedResults] counts for it while it runs.
+    long runningBytes;
+
     /// How many of its runs have ended with their workers.
     int lostRuns;
 
